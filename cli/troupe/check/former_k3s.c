@@ -2,6 +2,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/shell_word.h"
+#include "runtime/linux/program.h"
 #include <glob.h>
 #include <libgen.h>
 #include <limits.h>
@@ -9,6 +10,9 @@
 #include <unistd.h>
 
 enum { TEXT_MAX_BYTES = 8192 };
+#define DISABLE_USUAL "sudo systemctl disable k3s || sudo systemctl disable k3s-agent"
+#define SYSTEMD_LINKS "/etc/systemd/system/*.wants/k3s*.service"
+#define OPENRC_LINKS  "/etc/runlevels/*/k3s*"
 
 // ---- the data folder of k3s ---------------------------------------------------------------------
 // For each container, containerd has a link into its root, which is DATA/agent/containerd.
@@ -52,11 +56,13 @@ static const char *folder_words(arena_t *arena, const char *before, const char *
 }
 
 // Without the variable, the script removes the network of the containers and leaves them running.
+static const char *kill_command(arena_t *arena, const char *k3s_data) {
+    return arena_printf(arena, "sudo%s k3s-killall.sh",
+                        folder_words(arena, " env K3S_DATA_DIR=", k3s_data));
+}
+
 const char *former_k3s_stop_line(arena_t *arena, const char *k3s_data) {
-    return arena_printf(
-        arena,
-        "sudo systemctl disable k3s || sudo systemctl disable k3s-agent; sudo%s k3s-killall.sh",
-        folder_words(arena, " env K3S_DATA_DIR=", k3s_data));
+    return arena_printf(arena, DISABLE_USUAL "; %s", kill_command(arena, k3s_data));
 }
 
 const char *former_k3s_prepare_line(arena_t *arena, const char *k3s_data) {
@@ -80,6 +86,33 @@ static const char *find_file(arena_t *arena, const char *pattern, const char *te
     return path;
 }
 
+// Installers other than k3s' own script give the unit other names, such as k3s-node.
+static const char *disable_command(arena_t *arena) {
+    const char *unit = find_file(arena, SYSTEMD_LINKS, "");
+    const char *link = unit ? unit : find_file(arena, OPENRC_LINKS, "");
+    if (!link || has_suffix(link, "/k3s.service") || has_suffix(link, "/k3s-agent.service"))
+        return DISABLE_USUAL;
+    return arena_printf(arena, "sudo %s %s", unit ? "systemctl disable" : "rc-update delete",
+                        shell_word(arena, strrchr(link, '/') + 1));
+}
+
+static bool has_program(arena_t *arena, const char *name) {
+    CLEANUP(free_charp) char *path = program_find(name);
+    return path || !fs_is_missing(arena_printf(arena, "/usr/local/bin/%s", name));
+}
+
+const char *former_k3s_own_stop_line(arena_t *arena, const char *k3s_data,
+                                     const char **ret_reason) {
+    *ret_reason = !has_program(arena, "k3s-killall.sh")
+                      ? "This machine has no k3s-killall.sh, so a reboot ends its pods.\n"
+                  : has_program(arena, "tailscale")
+                      ? "k3s-killall.sh would withdraw the routes that Tailscale advertises here, "
+                        "which may be your way in. A reboot keeps them.\n"
+                      : "";
+    return arena_printf(arena, "%s; %s", disable_command(arena),
+                        **ret_reason ? "sudo reboot" : kill_command(arena, k3s_data));
+}
+
 // A pod of Troupe may name the socket, too.
 static const char *find_shim(arena_t *arena) {
     glob_t found = {0};
@@ -98,8 +131,8 @@ static const char *find_shim(arena_t *arena) {
 }
 
 const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
-    const char *link = find_file(arena, "/etc/systemd/system/*.wants/k3s*.service", "");
-    if (!link) link = find_file(arena, "/etc/runlevels/*/k3s*", "");
+    const char *link = find_file(arena, SYSTEMD_LINKS, "");
+    if (!link) link = find_file(arena, OPENRC_LINKS, "");
     if (link) return arena_printf(arena, "k3s is enabled at boot (%s)", link);
     const char *file = has_no_pods ? find_file(arena, "/proc/[0-9]*/cgroup", "kubepods") : NULL;
     if (!file) file = find_shim(arena);
@@ -128,11 +161,11 @@ err_t former_k3s_check_data(const char *data, const char *k3s_data, why_t *why) 
 err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     if (fs_is_missing(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data))) return ERR_OK;
-    const char *activity = former_k3s_activity(&arena, false);
+    const char *activity = former_k3s_activity(&arena, false), *reason;
     if (activity)
-        return why_set(why, ERR_CONFLICT,
-                       "%s, and two pods must not use one volume. First type: %s", activity,
-                       former_k3s_stop_line(&arena, former_k3s_find_data(&arena, vars->data)));
+        return why_set(
+            why, ERR_CONFLICT, "%s, and two pods must not use one volume. First type: %s", activity,
+            former_k3s_own_stop_line(&arena, former_k3s_find_data(&arena, vars->data), &reason));
     const char *export = arena_printf(&arena, "%s/" IMPORT_EXPORT, vars->data);
     if (fs_is_missing(export)) return ERR_OK;
     return why_set(why, ERR_CONFLICT,

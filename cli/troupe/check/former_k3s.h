@@ -23,6 +23,9 @@ const char *former_k3s_find_data(arena_t *arena, const char *data);
 // Return the command lines for a machine with this data folder of k3s.
 const char *former_k3s_stop_line(arena_t *arena, const char *k3s_data);
 const char *former_k3s_prepare_line(arena_t *arena, const char *k3s_data);
+// Returns the line that stops k3s on this machine, from its unit and its programs. If that reboots,
+// `*ret_reason` is a sentence that says why, else "".
+const char *former_k3s_own_stop_line(arena_t *arena, const char *k3s_data, const char **ret_reason);
 
 // Returns what of k3s is still active, or NULL. With `has_no_pods`, Troupe has no containers here,
 // so any pod counts.

@@ -36,7 +36,7 @@
 #define NEXT_TEXT IMPORT_FOLDER "/next.txt"
 enum {
     POLL_MS = 500,
-    READ_AGAIN_MS = 2000, // at least; and as long as a read takes
+    READ_AGAIN_MS = 2000, // between two reads
     EXPORT_FRESH_MS = 5 * 60 * 1000,
     EXPORT_MAX_BYTES = 1 << 30,
     KUBELET_PROBE_MS = 1000,
@@ -45,12 +45,14 @@ enum {
 typedef struct {
     store_ops_t ops;
     const char *kubeconfig, *k3s_data;
-    bool prepares, finishes;
+    bool prepares, finishes, lists_all;
 } import_args_t;
 
 static const option_t options[] = {
     {"dry-run", 0, OPTION_FLAG, offsetof(import_args_t, ops.dry_run), NULL,
-     "change nothing, and say what becomes of each object"},
+     "change nothing, and say what is lost and what changes"},
+    {"all", 0, OPTION_FLAG, offsetof(import_args_t, lists_all), NULL,
+     "give each object and each change a line in the report"},
     {"kubeconfig", 0, OPTION_STRING, offsetof(import_args_t, kubeconfig), "FILE",
      "of the cluster that is read [" K3S_KUBECONFIG "]"},
     {"prepare", 0, OPTION_FLAG, offsetof(import_args_t, prepares), NULL,
@@ -127,9 +129,9 @@ static err_t read_source(arena_t *arena, const import_args_t *a, const source_ap
 }
 
 // ---- before the source stops --------------------------------------------------------------------
-static void print_report(const import_plan_t *plan, import_verdict_t least) {
+static void print_report(const import_args_t *a, const import_plan_t *plan) {
     text_t report = {.arena = plan->all.arena};
-    import_report(&plan->all, least, &report);
+    import_report(&plan->all, a->lists_all, &report);
     say(report.at);
 }
 
@@ -145,6 +147,7 @@ static err_t check_plan(const import_plan_t *plan, why_t *why) {
     return plan->k3s.data ? k3s_files_check_keys(&plan->k3s, why) : ERR_OK;
 }
 
+// A dry run has written nothing, so it tries the settings as flags.
 static err_t check_start(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
                          why_t *why) {
     topology_vars_t vars = {.data = a->ops.vars.data,
@@ -152,9 +155,11 @@ static err_t check_start(arena_t *arena, const import_args_t *a, const import_pl
                             .config = a->ops.vars.config};
     pki_ca_t *ca = NULL;
     err_t err = vars_complete(arena, &vars, why);
+    if (a->ops.dry_run) import_plan_add_flags(plan, &vars.flags);
     if (!err) err = machine_setup_check(&vars, why);
     if (!err) err = config_check_start("@cluster-master", &vars, 0, why);
-    if (!err && plan->k3s.data) err = pki_open(data_path(arena, a, "pki"), &ca, why);
+    if (!err && plan->k3s.data && !a->ops.dry_run)
+        err = pki_open(data_path(arena, a, "pki"), &ca, why);
     pki_close(&ca);
     return err ? why_wrap(why, err, "Troupe would not start, so leave the cluster running")
                : ERR_OK;
@@ -171,18 +176,6 @@ static err_t prepare(arena_t *arena, const import_args_t *a, const import_plan_t
     return err ? err : check_start(arena, a, plan, why);
 }
 
-static void print_stop(const import_plan_t *plan) {
-    text_t steps = {.arena = plan->all.arena};
-    if (plan->k3s.data)
-        import_plan_print_stop(plan, &steps);
-    else
-        text_add(&steps, "Now stop the old cluster: its pods on all machines, and then its API.\n");
-    say(text_str(&steps));
-    say("This command reads the objects again and again until then, so only the last seconds of "
-        "changes are lost. It goes on by itself. You may also end it, and type it again "
-        "afterwards.");
-}
-
 // ---- waiting ------------------------------------------------------------------------------------
 // Returns true while the source answers. A read that fails leaves the last export in place.
 static bool refresh_export(const import_args_t *a, const source_api_t *api, int64_t *next_read_ms) {
@@ -196,8 +189,33 @@ static bool refresh_export(const import_args_t *a, const source_api_t *api, int6
     if (err || start_ms < *next_read_ms) return err != ERR_UNAVAILABLE;
     if (!read_source(&arena, a, api, &export, &why) && save_export(&arena, a, export, &why))
         say(why.text);
-    *next_read_ms = clock_monotonic_ms() + READ_AGAIN_MS + (clock_monotonic_ms() - start_ms);
+    *next_read_ms = clock_monotonic_ms() + READ_AGAIN_MS;
     return true;
+}
+
+// The report and the copy of the images may have taken minutes, so it reads the objects first. A
+// change just after the start of a read is kept only when the next read has ended.
+static void announce_stop(const import_args_t *a, const source_api_t *api,
+                          const import_plan_t *plan) {
+    arena_t *arena = plan->all.arena;
+    const int64_t start_ms = clock_monotonic_ms();
+    int64_t next_read_ms = 0;
+    (void)refresh_export(a, api, &next_read_ms);
+    const int64_t gap_ms = 2 * (clock_monotonic_ms() - start_ms) + READ_AGAIN_MS + POLL_MS;
+    text_t steps = {.arena = arena};
+    if (plan->k3s.data) {
+        const char *reason, *own = former_k3s_own_stop_line(arena, plan->k3s.data, &reason);
+        import_plan_print_stop(plan, &steps);
+        if (!streq(own, former_k3s_stop_line(arena, plan->k3s.data)))
+            text_addf(&steps, "\n%sOn this machine instead:\n\n    %s\n", reason, own);
+    } else {
+        text_add(&steps, "Now stop the old cluster: its pods on all machines, and then its API.\n");
+    }
+    say(arena_printf(arena,
+                     "%s\nThis command reads the objects again and again until then. What changes "
+                     "in about the last %lld seconds is lost. It goes on by itself. You may also "
+                     "end it or reboot, and type it again afterwards.",
+                     text_str(&steps), (long long)gap_ms / 1000 + 1));
 }
 
 // A kubelet that still runs has pods, which may write to a volume on the network.
@@ -316,7 +334,7 @@ static err_t load(const import_args_t *a, const char *report_before, why_t *why)
     import_plan_init(&plan, &arena, &a->ops.vars, export);
     int64_t age_ms = clock_wall_ms() - plan.read_wall_ms;
     bool loses_more = has_new_loss(&plan, report_before);
-    if (loses_more) print_report(&plan, IMPORT_LOST);
+    if (loses_more) print_report(a, &plan);
     if (loses_more || age_ms > EXPORT_FRESH_MS)
         err = store_confirm(&a->ops,
                             arena_printf(&arena,
@@ -372,14 +390,15 @@ static err_t move_in(arena_t *arena, const import_args_t *a, why_t *why) {
     import_plan_init(&plan, arena, &a->ops.vars, node_dup(arena, export));
     text_t lost = {.arena = arena};
     import_report_notes(&plan.all, IMPORT_LOST, &lost);
-    print_report(&plan, a->ops.dry_run ? IMPORT_WORKS : IMPORT_CHANGES);
+    print_report(a, &plan);
     err = check_plan(&plan, why);
+    if (!err && a->ops.dry_run) err = check_start(arena, a, &plan, why);
     if (!err && has_imported_store(arena, a)) err = check_empty(arena, a, why);
     if (!err && (lost.len || a->ops.dry_run))
         err = store_confirm(&a->ops, "The old cluster's files and objects stay as they are.", why);
     if (!err) err = detached_phase("copying keys, settings and images", why);
     if (!err) err = prepare(arena, a, &plan, export, why);
-    if (!err && !is_stopped) print_stop(&plan);
+    if (!err && !is_stopped) announce_stop(a, &api, &plan);
     if (!err) err = detached_phase("waiting for the old cluster to stop", why);
     if (!err) await_stop(a, &api, &plan);
     import_plan_done(&plan);
@@ -424,10 +443,11 @@ static err_t prepare_other(arena_t *arena, const import_args_t *a, why_t *why) {
     if (!err) err = detached_phase("copying the images", why);
     if (!err) err = make_folder(arena, a, k3s.data, why);
     if (!err) err = k3s_files_copy_node(&k3s, why);
+    const char *reason, *line = former_k3s_own_stop_line(arena, k3s.data, &reason);
     if (!err)
-        say(arena_printf(arena,
-                         "This machine is prepared. When the server says so, type here:\n\n    %s",
-                         former_k3s_stop_line(arena, k3s.data)));
+        say(arena_printf(
+            arena, "This machine is prepared.\n%sWhen the server says so, type here:\n\n    %s",
+            reason, line));
     return err;
 }
 
@@ -438,7 +458,10 @@ static err_t finish(arena_t *arena, const import_args_t *a, why_t *why) {
         say("The import is finished. k3s' uninstall script also ends the network of Troupe's pods, "
             "so "
             "type on each machine:\n\n    sudo troupe node stop; sudo troupe down\n"
-            "    sudo k3s-uninstall.sh || sudo k3s-agent-uninstall.sh\n    sudo troupe up -d");
+            "    sudo k3s-uninstall.sh || sudo k3s-agent-uninstall.sh\n    sudo troupe up -d\n\n"
+            "The script also deletes the link kubectl, so install kubectl or use troupectl. It "
+            "withdraws the routes that Tailscale advertises.\nWithout it, delete k3s' unit, its "
+            "program, its data folder and /etc/rancher/k3s. Troupe can go on running then.");
     return err;
 }
 

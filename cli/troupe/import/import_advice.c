@@ -46,13 +46,6 @@ static void note_network_needs(import_plan_t *plan) {
                           "each machine needs the program wg%s. Install wireguard-tools before you "
                           "stop the old cluster; the single file has it",
                           wg ? "" : ", which this one lacks");
-    for (const import_object_t *o = plan->all.at;
-         plan->k3s.data && o < plan->all.at + plan->all.len; o++)
-        if (import_object_is(o, "DaemonSet") && streq(o->name, "cilium"))
-            import_note(&plan->all, o, IMPORT_CHANGES,
-                        "k3s-killall.sh can cut a machine with Cilium off the network. Disable k3s "
-                        "and reboot instead. Before k3s' uninstall, "
-                        "delete the links cilium_host, cilium_net and cilium_vxlan");
 }
 
 void import_advise(import_plan_t *plan) {

@@ -17,6 +17,7 @@ typedef struct {
     import_objects_t *all;
     const import_edit_input_t *input;
     import_object_t *o;
+    bool has_provisioner; // one for IMPORT_LOCAL_PATH moves
 } import_editor_t;
 
 #define NOTE(e, ...) import_note((e)->all, (e)->o, __VA_ARGS__)
@@ -50,11 +51,6 @@ static void check_volume(const import_editor_t *e, const node_t *volume) {
         NOTE(e, IMPORT_CHANGES,
              "the hostPath %s belongs to k3s, which deletes it when you uninstall; change the path",
              path);
-    // The name is that of Velero's node agent. CSI drivers have the same path, and work.
-    if (streq(import_text_at(volume, "name"), "host-pods") && has_suffix(path, "/kubelet/pods"))
-        NOTE(e, IMPORT_LOST,
-             "it finds no local volumes in %s, so it cannot back them up; set backupLocation",
-             path);
     if (*path && !e->all->own_node)
         NOTE(e, IMPORT_CHANGES, "the hostPath %s stays on the old machines; copy it", path);
 }
@@ -70,14 +66,13 @@ static void check_api_port(const import_editor_t *e, const char *port) {
 
 static void check_config_map(const import_editor_t *e) {
     check_api_port(e, import_text_at(e->o->tree, "data." API_PORT_VARIABLE));
-}
-
-static const char *find_api_port(const node_t *spec) {
-    for (const node_t *c = import_first_at(spec, "containers"); c; c = c->next)
-        for (const node_t *n = import_first_at(c, "env"); n; n = n->next)
-            if (streq(import_text_at(n, "name"), API_PORT_VARIABLE))
-                return import_text_at(n, "value");
-    return "";
+    const node_t *paths = node_get(node_get(e->o->tree, "data"), "config.json");
+    if (e->input->k3s_data && streq(e->o->name, "local-path-config") && paths &&
+        strstr(or_empty(paths->text), e->input->k3s_data))
+        NOTE(e, IMPORT_LOST,
+             "its provisioner makes volumes in %s, which k3s deletes when you uninstall. Change "
+             "the path before `troupe import --finish`",
+             e->input->k3s_data);
 }
 
 static void check_seccomp(const import_editor_t *e, const node_t *spec) {
@@ -99,7 +94,7 @@ static void check_pod_spec(const import_editor_t *e, const node_t *spec) {
         for (const node_t *n = import_first_at(c, "resources.limits"); n; n = n->next)
             if (has_prefix(n->key, "hugepages-"))
                 NOTE(e, IMPORT_LOST, "nodes offer no %s, so its pods do not start", n->key);
-    check_api_port(e, find_api_port(spec));
+    check_api_port(e, import_variable(spec, API_PORT_VARIABLE));
     check_seccomp(e, spec);
     if (*runtime)
         NOTE(e, IMPORT_CHANGES,
@@ -136,13 +131,44 @@ static const char *node_of_volume(const node_t *volume) {
     return is_one ? value->text : "";
 }
 
-// The data stay where they are, and no provisioner deletes them. A missing folder must not be made.
+// Some versions of the provisioner name the node by a field. Troupe's volumes use the label.
+static void rewrite_match_fields(const import_editor_t *e) {
+    node_t *term = import_first_at(e->o->tree, "spec.nodeAffinity.required.nodeSelectorTerms");
+    node_t *rule = import_first_at(term, "matchFields"), *value = import_first_at(rule, "values");
+    const import_object_t *node = value && value->type == NODE_STRING && !value->next
+                                      ? import_objects_find(e->all, "Node", "", value->text)
+                                      : NULL;
+    if (!node || rule->next || import_first_at(term, "matchExpressions") ||
+        !*import_label(node, LABEL_HOSTNAME))
+        return;
+    arena_t *arena = e->all->arena;
+    node_t *values = node_new(arena, NODE_LIST);
+    node_add(values, node_str(arena, import_label(node, LABEL_HOSTNAME)));
+    node_put(arena, rule, "values", values);
+    import_put(arena, rule, "", "key", LABEL_HOSTNAME);
+    node_put(arena, term, "matchExpressions", node_dup(arena, node_get(term, "matchFields")));
+    node_remove(term, "matchFields");
+}
+
+// The chart of the provisioner gives it another name than k3s does.
+static bool is_local_path_provisioner(const import_object_t *o) {
+    if (o->is_left_out || !import_object_is(o, "Deployment")) return false;
+    const node_t *container = import_first_at(o->tree, "spec.template.spec.containers");
+    CLEANUP(text_done) text_t json = TEXT_HEAP;
+    if (container) node_write_json(container, &json);
+    const char *text = text_str(&json);
+    return (streq(o->name, "local-path-provisioner") || strstr(text, "local-path-provisioner")) &&
+           (!strstr(text, "provisioner-name") || strstr(text, IMPORT_LOCAL_PATH "\""));
+}
+
+// The data stay where they are. A missing folder must not be made.
 static void edit_volume(const import_editor_t *e) {
     const node_t *tree = e->o->tree;
     const char *host_path = import_text_at(tree, "spec.hostPath.path"), *k3s = e->input->k3s_data;
     const char *path = *host_path ? host_path : import_text_at(tree, "spec.local.path");
     bool is_of_k3s =
         k3s && streq(import_annotation(e->o, ANNOTATION_PROVISIONER), IMPORT_LOCAL_PATH);
+    if (is_of_k3s) rewrite_match_fields(e);
     if (*host_path && (is_of_k3s || !e->all->own_node))
         put(e, "spec.hostPath", "type", "Directory");
     if (*path && !e->all->own_node)
@@ -157,20 +183,19 @@ static void edit_volume(const import_editor_t *e) {
                         "the data, and make the volume anew",
                         path);
         check_volume(e, node_get(tree, "spec"));
-        if (is_of_k3s)
+        if (is_of_k3s && !e->has_provisioner)
             NOTE(e, IMPORT_CHANGES, "%s stays in use, and is not deleted with its claim", path);
         return;
     }
     put(e, "metadata.annotations", ANNOTATION_IMPORTED, node_of_volume(tree));
-    NOTE(e, IMPORT_WORKS, "claim %s/%s keeps its data in %s until --finish",
+    NOTE(e, IMPORT_COPIED, "claim %s/%s keeps its data in %s until --finish",
          import_text_at(tree, "spec.claimRef.namespace"),
          import_text_at(tree, "spec.claimRef.name"), path);
 }
 
 static void edit_class(const import_editor_t *e) {
     if (!e->input->k3s_data ||
-        !streq(import_text_at(e->o->tree, "provisioner"), IMPORT_LOCAL_PATH) ||
-        import_objects_find(e->all, "Deployment", "local-path-storage", "local-path-provisioner"))
+        !streq(import_text_at(e->o->tree, "provisioner"), IMPORT_LOCAL_PATH) || e->has_provisioner)
         return;
     put(e, "", "provisioner", LOCAL_PATH);
     put(e, "", "parameters", NULL);
@@ -391,23 +416,34 @@ static void edit_service(const import_editor_t *e) {
              "all nodes serve it, not only those of its lbpool; set loadBalancerSourceRanges");
 }
 
-static bool has_release(const import_editor_t *e) {
-    const char *ns = import_text_at(e->o->tree, "spec.targetNamespace");
-    for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++)
-        if (streq(o->ns, *ns ? ns : e->o->ns) && streq(import_label(o, "owner"), "helm") &&
-            streq(import_label(o, "name"), e->o->name) &&
-            streq(import_label(o, "status"), "deployed"))
-            return true;
-    return false;
+// Returns the status of the newest revision, or NULL if there is none or it is uninstalled.
+static const char *find_release_status(const import_editor_t *e, bool *ret_was_deployed) {
+    const char *ns = import_text_at(e->o->tree, "spec.targetNamespace"), *status = NULL;
+    long newest = -1;
+    for (const import_object_t *o = e->all->at; o < e->all->at + e->all->len; o++) {
+        if (!streq(o->ns, *ns ? ns : e->o->ns) || !streq(import_label(o, "owner"), "helm") ||
+            !streq(import_label(o, "name"), e->o->name))
+            continue;
+        const long revision = strtol(import_label(o, "version"), NULL, 10);
+        *ret_was_deployed |= streq(import_label(o, "status"), "deployed");
+        if (revision <= newest) continue;
+        newest = revision;
+        status = import_label(o, "status");
+    }
+    return status && !streq(status, "uninstalled") ? status : NULL;
 }
 
 // For a release that is installed already, no Job runs until the chart changes.
 static void edit_chart(const import_editor_t *e) {
     const char *chart = import_text_at(e->o->tree, "spec.chart"), *own = strstr(chart, K3S_CHARTS);
     remove_named(e, "metadata.finalizers", "wrangler.cattle.io/*");
-    if (has_release(e))
-        put(e, "metadata.annotations", HELM_HASH_KEY, HELM_IMPORTED);
-    else
+    bool was_deployed = false;
+    const char *status = find_release_status(e, &was_deployed);
+    if (was_deployed) put(e, "metadata.annotations", HELM_HASH_KEY, HELM_IMPORTED);
+    if (status && !streq(status, "deployed"))
+        NOTE(e, IMPORT_CHANGES, "its release has the status %s; %s", status,
+             was_deployed ? "it stays so until you change the chart" : "Helm installs it again");
+    else if (!status)
         NOTE(e, IMPORT_CHANGES,
              "it has no release, so Helm installs it. If you have uninstalled it, delete it first");
     if (!own || !strstr(chart, "%{KUBERNETES_API}%")) return;
@@ -558,8 +594,12 @@ void import_edit(import_objects_t *all, const import_edit_input_t *input) {
                 {"ValidatingAdmissionPolicy", check_policy},
                 {"ResourceQuota", check_quota},
                 {"APIService", check_api_service}};
+    bool has_provisioner = false;
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        has_provisioner |= is_local_path_provisioner(o);
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {
-        const import_editor_t e = {.all = all, .input = input, .o = o};
+        const import_editor_t e = {
+            .all = all, .input = input, .o = o, .has_provisioner = has_provisioner};
         if (o->is_left_out) continue;
         for (size_t i = 0; i < LENGTH_OF(rows); i++)
             if (import_object_is(o, rows[i].kinds)) rows[i].edit(&e);

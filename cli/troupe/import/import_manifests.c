@@ -79,7 +79,7 @@ static void take_object(manifest_checker_t *c, const char *subject, const char *
                           "its %s %s does not move, and this file makes it anew. Remove it from "
                           "the file if Troupe has that built in",
                           o->kind, o->name);
-    else if (import_omit_is_of_manifest(o))
+    else if (import_object_is_of_file(o, "*"))
         hand_over(c, o, file);
 }
 
@@ -115,7 +115,7 @@ static void check_file(manifest_checker_t *c, const char *file, const char *conf
     manifests_t found = {0};
     why_t why;
     if (manifest_folder_skips(arena, c->dir, file))
-        return import_note_about(c->all, subject, IMPORT_WORKS, "it is copied, and stays skipped");
+        return import_note_about(c->all, subject, IMPORT_COPIED, "it stays skipped");
     if (fs_read(arena_printf(arena, "%s/%s", c->dir, file), FILE_MAX_BYTES, &text, &why) ||
         manifests_read(arena, c->scheme, file, text_str(&text), text.len, true, &found, &why))
         import_note_about(c->all, subject, IMPORT_CHANGES,
@@ -124,8 +124,7 @@ static void check_file(manifest_checker_t *c, const char *file, const char *conf
                           (int)strcspn(why.text, "\n"), why.text);
     for (size_t i = 0; i < found.len; i++) check_object(c, subject, file, &found.at[i]);
     if (c->all->notes.len == notes_before)
-        import_note_about(c->all, subject, IMPORT_WORKS, "it is copied to %s/" MANIFEST_FOLDER,
-                          config);
+        import_note_about(c->all, subject, IMPORT_COPIED, "to %s/" MANIFEST_FOLDER, config);
 }
 
 void import_manifests_check(const k3s_files_t *k3s, const scheme_t *scheme, import_objects_t *all) {

@@ -39,6 +39,11 @@ bool import_object_is(const import_object_t *o, const char *kinds) {
     return import_name_is(whole, kinds) || (is_compiled && import_name_is(o->kind, kinds));
 }
 
+bool import_object_is_of_file(const import_object_t *o, const char *files) {
+    return has_suffix(import_annotation(o, IMPORT_OWNER_KIND), "Kind=Addon") &&
+           import_name_is(import_annotation(o, IMPORT_OWNER_NAME), files);
+}
+
 import_object_t *import_objects_find(const import_objects_t *all, const char *kind, const char *ns,
                                      const char *name) {
     for (import_object_t *o = all->at; o < all->at + all->len; o++)
@@ -79,6 +84,13 @@ const char *import_label(const import_object_t *o, const char *key) {
     return or_empty(node_get_str(import_node_at(o->tree, "metadata.labels"), key));
 }
 
+const char *import_variable(const node_t *pod_spec, const char *name) {
+    for (const node_t *c = import_first_at(pod_spec, "containers"); c; c = c->next)
+        for (const node_t *n = import_first_at(c, "env"); n; n = n->next)
+            if (streq(import_text_at(n, "name"), name)) return import_text_at(n, "value");
+    return "";
+}
+
 bool import_service_selects(const import_object_t *service, const node_t *labels) {
     const node_t *selector = import_first_at(service->tree, "spec.selector");
     for (const node_t *n = selector; n; n = n->next)
@@ -112,6 +124,7 @@ static void add_note(import_objects_t *all, import_note_t note, const char *form
     text_t text = {.arena = all->arena};
     text_addv(&text, format, args);
     note.text = text_str(&text);
+    note.format = format;
     vec_push(&all->notes, note);
 }
 
@@ -141,7 +154,7 @@ size_t import_count_notes(const import_objects_t *all, import_verdict_t verdict)
 
 // Names and values of the source must not steer the terminal.
 static void add_line(text_t *out, import_verdict_t verdict, const char *subject, const char *text) {
-    static const char *const words[] = {"works", "built in", "changes", "LOST"};
+    static const char *const words[] = {"copied", "stays", "built in", "changes", "LOST"};
     size_t start = out->len;
     text_addf(out, "%-9s %s%s%s", words[verdict], subject, *text ? ": " : "", text);
     for (char *c = out->at + start; *c; c++)
@@ -156,18 +169,64 @@ void import_report_notes(const import_objects_t *all, import_verdict_t least, te
                 add_line(out, verdict, all->notes.at[i].subject, all->notes.at[i].text);
 }
 
-void import_report(const import_objects_t *all, import_verdict_t least, text_t *out) {
+enum { SUBJECTS_MAX = 3, SIMILAR_LINES_MAX = 3 };
+
+// The notes with one text.
+typedef struct {
+    const import_note_t *first;
+    text_t subjects;
+    size_t len;
+} import_line_t;
+
+// Returns the number of changes that it leaves out. Each loss is printed.
+static size_t add_shared_lines(const import_objects_t *all, import_verdict_t verdict, text_t *out) {
+    CLEANUP(map_done) map_t by_text = {0};
+    CLEANUP(imap_done) imap_t by_format = {0};
+    import_line_t *lines = ARENA_ARRAY(all->arena, import_line_t, all->notes.len + 1);
+    size_t len = 0, left_out = 0;
+    for (size_t i = 0; i < all->notes.len; i++) {
+        const import_note_t *note = &all->notes.at[i];
+        if (note->verdict != verdict) continue;
+        import_line_t *line = map_get(&by_text, note->text);
+        if (!line) {
+            line = &lines[len++];
+            *line = (import_line_t){.first = note, .subjects.arena = all->arena};
+            map_put(&by_text, note->text, line);
+        }
+        if (line->len++ < SUBJECTS_MAX || !note->object)
+            text_addf(&line->subjects, "%s%s", line->len > 1 ? ", " : "", note->subject);
+    }
+    for (import_line_t *line = lines; line < lines + len; line++) {
+        const import_note_t *note = line->first;
+        size_t *similar = imap_get(&by_format, (uintptr_t)note->format);
+        if (!similar)
+            imap_put(&by_format, (uintptr_t)note->format, similar = ARENA_NEW(all->arena, size_t));
+        if (note->object && line->len > SUBJECTS_MAX)
+            text_addf(&line->subjects, " and %zu more", line->len - SUBJECTS_MAX);
+        if (verdict == IMPORT_CHANGES && note->object && ++*similar > SIMILAR_LINES_MAX)
+            left_out += line->len;
+        else
+            add_line(out, verdict, text_str(&line->subjects), note->text);
+    }
+    return left_out;
+}
+
+void import_report(const import_objects_t *all, bool lists_all, text_t *out) {
     CLEANUP(imap_done) imap_t noted = {0};
-    size_t kept = 0;
+    size_t kept = 0, left_out = 0;
     for (size_t i = 0; i < all->notes.len; i++)
         if (all->notes.at[i].object) imap_put(&noted, (uintptr_t)all->notes.at[i].object, &noted);
     for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
         kept += !o->is_left_out;
-        if (least == IMPORT_WORKS && !o->is_left_out && !o->is_quiet &&
-            !imap_get(&noted, (uintptr_t)o))
-            add_line(out, IMPORT_WORKS, subject_of(all->arena, o), "");
+        if (lists_all && !o->is_left_out && !o->is_quiet && !imap_get(&noted, (uintptr_t)o))
+            add_line(out, IMPORT_COPIED, subject_of(all->arena, o), "");
     }
-    import_report_notes(all, least, out);
-    text_addf(out, "\n%zu objects move. Changes: %zu. Lost: %zu.\n", kept,
-              import_count_notes(all, IMPORT_CHANGES), import_count_notes(all, IMPORT_LOST));
+    if (lists_all) import_report_notes(all, IMPORT_COPIED, out);
+    for (import_verdict_t verdict = IMPORT_STAYS; !lists_all && verdict <= IMPORT_LOST; verdict++)
+        left_out += add_shared_lines(all, verdict, out);
+    text_addf(out, "\n%zu objects are copied. Changes: %zu", kept,
+              import_count_notes(all, IMPORT_CHANGES));
+    if (left_out) text_addf(out, ", of which %zu are like those above, and not shown", left_out);
+    text_addf(out, ". Lost: %zu.%s\n", import_count_notes(all, IMPORT_LOST),
+              lists_all ? "" : " --all lists each one.");
 }

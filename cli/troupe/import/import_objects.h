@@ -4,8 +4,18 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/vec.h"
 
+// k3s marks each object that it makes with its owner.
+#define IMPORT_OWNER_KIND "objectset.rio.cattle.io/owner-gvk"
+#define IMPORT_OWNER_NAME "objectset.rio.cattle.io/owner-name"
+
 // In the order of the report.
-typedef enum { IMPORT_WORKS, IMPORT_BUILT_IN, IMPORT_CHANGES, IMPORT_LOST } import_verdict_t;
+typedef enum {
+    IMPORT_COPIED, // the short report only counts these
+    IMPORT_STAYS,
+    IMPORT_BUILT_IN,
+    IMPORT_CHANGES,
+    IMPORT_LOST
+} import_verdict_t;
 
 typedef struct {
     node_t *tree;                               // as the source has served it, then as it is stored
@@ -22,6 +32,7 @@ typedef struct {
     import_verdict_t verdict;
     const import_object_t *object; // NULL: the note is about a file or a setting
     const char *subject, *text;
+    const char *format; // notes with the same one are similar
 } import_note_t;
 
 typedef struct {
@@ -40,6 +51,8 @@ void import_objects_done(import_objects_t *all);
 // "Kind.group".
 bool import_object_is(const import_object_t *o, const char *kinds);
 bool import_name_is(const char *name, const char *patterns);
+// Returns true if k3s has applied the object from one of these manifests, named without ".yaml".
+bool import_object_is_of_file(const import_object_t *o, const char *files);
 // Returns NULL if there is none, or if it is left out.
 import_object_t *import_objects_find(const import_objects_t *all, const char *kind, const char *ns,
                                      const char *name);
@@ -50,6 +63,7 @@ node_t *import_first_at(const node_t *tree, const char *path); // in a list or a
 const char *import_text_at(const node_t *tree, const char *path);
 const char *import_annotation(const import_object_t *o, const char *key);
 const char *import_label(const import_object_t *o, const char *key);
+const char *import_variable(const node_t *pod_spec, const char *name); // of any container
 // Returns true if the Service has a selector, and the map has all its labels.
 bool import_service_selects(const import_object_t *service, const node_t *labels);
 // Makes the maps on the way. A NULL value removes the key.
@@ -62,5 +76,6 @@ void import_note_about(import_objects_t *all, const char *subject, import_verdic
 size_t import_count_notes(const import_objects_t *all, import_verdict_t verdict);
 // Prints a line for each note with at least this verdict.
 void import_report_notes(const import_objects_t *all, import_verdict_t least, text_t *out);
-// Prints a line for each object and note with at least this verdict, and then the sums.
-void import_report(const import_objects_t *all, import_verdict_t least, text_t *out);
+// Prints the notes, and then the sums. With `lists_all`, each note and each object has a line.
+// Otherwise notes with one text share a line, and many similar changes of objects are counted.
+void import_report(const import_objects_t *all, bool lists_all, text_t *out);

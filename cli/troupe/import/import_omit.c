@@ -1,27 +1,13 @@
 #include "cli/troupe/import/import_omit.h"
+#include "cli/troupe/import/import_add_ons.h"
 #include "cli/troupe/import/import_settings.h"
 #include "runtime/base/map.h"
 #include "runtime/format/ip.h"
-
-// k3s marks each object that it makes with its owner.
-#define OWNER_KIND "objectset.rio.cattle.io/owner-gvk"
-#define OWNER_NAME "objectset.rio.cattle.io/owner-name"
-
-#define METRICS_PARTS                                                          \
-    "aggregated-metrics-reader auth-delegator auth-reader metrics-apiservice " \
-    "metrics-server-deployment metrics-server-service resource-reader"
 
 bool import_omit_is_packaged(const char *file) {
     return import_name_is(file, "ccm.yaml coredns.yaml gateway-api-crd.yaml local-storage.yaml "
                                 "metrics-server/* rolebindings.yaml runtimes.yaml traefik.yaml");
 }
-
-static bool is_of_addon(const import_object_t *o, const char *names) {
-    return has_suffix(import_annotation(o, OWNER_KIND), "Kind=Addon") &&
-           import_name_is(import_annotation(o, OWNER_NAME), names);
-}
-
-bool import_omit_is_of_manifest(const import_object_t *o) { return is_of_addon(o, "*"); }
 
 static bool is_system(const import_object_t *o, const char *kinds, const char *names) {
     return streq(o->ns, "kube-system") && import_name_is(o->name, names) &&
@@ -69,18 +55,19 @@ static const import_object_t *find_other_service(const import_objects_t *all,
 static bool needs_coredns_pods(import_objects_t *all) {
     const import_object_t *pods = import_objects_find(all, "Deployment", "kube-system", "coredns");
     const import_object_t *service = pods ? find_other_service(all, pods) : NULL;
-    if (!service && !(pods && is_of_addon(pods, "*") && !is_of_addon(pods, "coredns")))
+    if (!service && !(pods && import_object_is_of_file(pods, "*") &&
+                      !import_object_is_of_file(pods, "coredns")))
         return false;
     import_note(all, pods, IMPORT_CHANGES,
                 "CoreDNS stays as an ordinary Deployment, for your %s %s. You upgrade it yourself, "
                 "and add new nodes to its NodeHosts",
                 service ? "Service" : "manifest",
-                service ? service->name : import_annotation(pods, OWNER_NAME));
+                service ? service->name : import_annotation(pods, IMPORT_OWNER_NAME));
     return true;
 }
 
 // Troupe's DNS server has no plugins. So a CoreDNS with additions stays, as an ordinary workload.
-static bool keeps_coredns(import_objects_t *all, bool has_other_plugin) {
+static bool keeps_coredns(import_objects_t *all, bool is_managed, const node_t *settings) {
     const import_object_t *own = import_objects_find(all, "ConfigMap", "kube-system", "coredns");
     const import_object_t *more =
         import_objects_find(all, "ConfigMap", "kube-system", "coredns-custom");
@@ -90,8 +77,9 @@ static bool keeps_coredns(import_objects_t *all, bool has_other_plugin) {
                     "pods go on asking it for names. Give a machine that you add later "
                     "`--cluster-dns %s`",
                     import_text_at(service->tree, "spec.clusterIP"));
-    if (!own || service || needs_coredns_pods(all)) return true;
-    if (has_other_plugin) {
+    if (!own || service || is_managed || needs_coredns_pods(all)) return true;
+    if (streq(import_text_at(settings, "podNetwork"), "none") ||
+        streq(import_text_at(settings, "policies"), "off")) {
         import_note(
             all, own, IMPORT_CHANGES,
             "CoreDNS stays as an ordinary Deployment, because the policies of your network plugin "
@@ -114,25 +102,39 @@ static bool keeps_coredns(import_objects_t *all, bool has_other_plugin) {
 }
 
 // ---- single objects -----------------------------------------------------------------------------
-// Returns what Troupe has in the object's place, or NULL.
-static const char *find_built_in(const import_object_t *o, bool has_own_dns) {
-    if (!has_own_dns &&
-        (is_of_addon(o, "coredns") ||
-         is_system(o, "Deployment Service ConfigMap ServiceAccount", "coredns kube-dns")))
-        return "each node has a DNS server";
-    if (is_of_addon(o, "local-storage") && !import_object_is(o, "StorageClass"))
-        return "Troupe makes local-path volumes";
-    if (is_of_addon(o, METRICS_PARTS)) return "Troupe serves metrics.k8s.io";
-    if (is_system(o, "DaemonSet ServiceAccount", "svclb*")) return "Troupe has load balancers";
-    if (is_system(o, "DaemonSet ConfigMap", "kube-proxy")) return "each node routes Services";
-    return NULL;
+// Such a program would make the object again, or fail without it. Before version 3, Argo CD sets
+// only the usual label of an instance, which no object of k3s has.
+static bool is_managed(const import_object_t *o) {
+    return *import_annotation(o, "meta.helm.sh/release-name") ||
+           *import_label(o, "kustomize.toolkit.fluxcd.io/name") ||
+           *import_annotation(o, "argocd.argoproj.io/tracking-id") ||
+           *import_label(o, "argocd.argoproj.io/instance") ||
+           *import_label(o, "app.kubernetes.io/instance");
+}
+
+// An add-on stays whole if a part of it is managed. A ConfigMap can stay alone.
+static void find_managed_add_ons(const import_objects_t *all, map_t *staying) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
+        const import_add_on_t *add_on = is_managed(o) ? import_add_on_of(o) : NULL;
+        if (add_on && !import_object_is(o, "ConfigMap StorageClass"))
+            map_put(staying, add_on->name, staying);
+    }
+}
+
+// Returns what Troupe has in the object's place, or NULL. `staying` has names of add-ons.
+static const char *find_built_in(const import_object_t *o, const map_t *staying) {
+    const import_add_on_t *add_on = import_add_on_of(o);
+    return add_on && add_on->verdict == IMPORT_BUILT_IN && !map_get(staying, add_on->name) &&
+                   !is_managed(o) && !import_object_is(o, "StorageClass")
+               ? add_on->text
+               : NULL;
 }
 
 static bool is_of_k3s(const import_object_t *o) {
-    return is_of_addon(o, "ccm rolebindings") || streq(o->group, "k3s.cattle.io") ||
+    return import_object_is_of_file(o, "ccm rolebindings") || streq(o->group, "k3s.cattle.io") ||
            (import_object_is(o, "CustomResourceDefinition") &&
             has_suffix(o->name, ".k3s.cattle.io")) ||
-           has_suffix(import_annotation(o, OWNER_KIND), "Kind=HelmChart") ||
+           has_suffix(import_annotation(o, IMPORT_OWNER_KIND), "Kind=HelmChart") ||
            is_system(o, "Secret", "k3s-serving") ||
            (is_system(o, "Secret", "*") && has_suffix(o->name, ".node-password.k3s")) ||
            is_system(o, "ConfigMap", "cluster-dns k3s-etcd-snapshots");
@@ -210,10 +212,15 @@ static void omit_dependents(import_objects_t *all) {
     }
 }
 
-void import_omit(import_objects_t *all, bool is_k3s, bool has_other_plugin) {
-    bool has_own_dns = keeps_coredns(all, has_other_plugin);
+void import_omit(import_objects_t *all, bool is_k3s, const node_t *settings) {
+    CLEANUP(map_done) map_t staying = {0};
+    find_managed_add_ons(all, &staying);
+    if (keeps_coredns(all, map_get(&staying, "CoreDNS"), settings))
+        map_put(&staying, "CoreDNS", &staying);
+    if (streq(import_text_at(settings, "services"), "off"))
+        map_put(&staying, "kube-proxy", &staying);
     for (import_object_t *o = all->at; o < all->at + all->len; o++) {
-        const char *built_in = find_built_in(o, has_own_dns);
+        const char *built_in = find_built_in(o, &staying);
         if (built_in && import_object_is(o, "Deployment DaemonSet"))
             import_note(all, o, IMPORT_BUILT_IN, "%s", built_in);
         const char *address = import_text_at(o->tree, "spec.clusterIP");
@@ -225,7 +232,7 @@ void import_omit(import_objects_t *all, bool is_k3s, bool has_other_plugin) {
                         address);
         o->is_left_out = built_in || is_of_k3s(o) || (!all->own_node && is_of_old_machines(o));
         o->is_quiet |= is_ca_map(o) || *import_label(o, "kubernetes.io/bootstrapping") ||
-                       is_of_addon(o, "runtimes") || has_prefix(o->name, "system-") ||
+                       import_object_is_of_file(o, "runtimes") || has_prefix(o->name, "system-") ||
                        (import_object_is(o, "ServiceAccount") &&
                         (streq(o->name, "default") || has_suffix(o->name, "-controller")));
     }

@@ -1,6 +1,8 @@
 #include "cli/troupe/import/import_plan.h"
-#include "actors/kubelet/kubelet.h"
+#include "cli/troupe/backup/backup_config.h"
+#include "cli/troupe/check/config_values.h"
 #include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/import/import_add_ons.h"
 #include "cli/troupe/import/import_advice.h"
 #include "cli/troupe/import/import_edit.h"
 #include "cli/troupe/import/import_manifests.h"
@@ -36,18 +38,42 @@ static node_t *settings_of(import_plan_t *plan, const import_object_t *node, con
     return settings;
 }
 
+static void add_flag(option_values_t *flags, const node_t *setting) {
+    if (flags->len == OPTION_VALUES_MAX) return;
+    flags->at[flags->len].name = setting_find(setting->key)->flag;
+    flags->at[flags->len++].value = setting->text;
+}
+
+// Returns what is wrong with the value, or NULL. The files that it names are on another machine.
+static const char *find_mistake(arena_t *arena, const node_t *value) {
+    const setting_t *setting = setting_find(value->key);
+    const role_t *role = setting->role ? role_or_backup(setting->role) : NULL;
+    topology_vars_t vars = {.data = "/nonexistent", .config = "/nonexistent"};
+    role_sources_t sources;
+    why_t why;
+    if (!role) return NULL;
+    add_flag(&vars.flags, value);
+    if (role_read(role, &vars, arena, arena_alloc(arena, role->args_size), &sources, &why))
+        return arena_strdup(arena, why.text);
+    const node_t *read = role_place(&sources, setting_option(setting)).node;
+    for (const config_rule_t *rule = config_rules; read && rule->role; rule++) {
+        if (!streq(rule->role, role->role) || !streq(rule->key, setting_option(setting))) continue;
+        const bool is_list = read->type == NODE_LIST;
+        for (const node_t *n = is_list ? read->first : read; n; n = is_list ? n->next : NULL)
+            if (rule->wanted(n->text))
+                return arena_printf(arena, "--%s must be %s", setting->flag, rule->wanted(n->text));
+    }
+    return NULL;
+}
+
 // The line of `join` is typed while the sites are down, so its flags are tried before.
 static void check_flags(import_plan_t *plan, const import_object_t *node, const node_t *settings) {
-    topology_vars_t vars = {.data = "/nonexistent", .config = "/nonexistent"};
-    for (const node_t *n = settings->first; n && vars.flags.len < OPTION_VALUES_MAX; n = n->next) {
-        vars.flags.at[vars.flags.len].name = setting_find(n->key)->flag;
-        vars.flags.at[vars.flags.len++].value = n->text;
+    for (const node_t *n = settings->first; n; n = n->next) {
+        const char *mistake = find_mistake(plan->all.arena, n);
+        if (mistake)
+            import_note(&plan->all, node, IMPORT_LOST,
+                        "`troupe join` refuses its line until you correct it: %s", mistake);
     }
-    kubelet_args_t args = {0};
-    why_t why;
-    if (role_read(role_find("kubelet"), &vars, plan->all.arena, &args, NULL, &why))
-        import_note(&plan->all, node, IMPORT_LOST,
-                    "`troupe join` refuses its line until you correct it: %s", why.text);
 }
 
 static void add_other_machine(import_plan_t *plan, const import_object_t *node,
@@ -77,9 +103,10 @@ static void add_other_machine(import_plan_t *plan, const import_object_t *node,
 }
 
 static void note_settings(import_objects_t *all, const char *subject, const node_t *settings) {
+    text_t line = {.arena = all->arena};
     for (const node_t *n = settings->first; n; n = n->next)
-        if (n->type == NODE_STRING)
-            import_note_about(all, subject, IMPORT_WORKS, "%s=%s", n->key, n->text);
+        if (n->type == NODE_STRING) text_addf(&line, " %s=%s", n->key, n->text);
+    if (line.len) import_note_about(all, subject, IMPORT_STAYS, "%s", line.at + 1);
 }
 
 // Troupe would make this class as a default one, and the newest default gets the new claims.
@@ -124,8 +151,8 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
         import_note_about(all, "firewalls", IMPORT_CHANGES,
                           "other machines also need the TCP ports 6440 and 6441 of the servers. "
                           "Open them before you stop the old cluster, or no machine can join");
-    note_settings(all, "this machine", plan->own);
-    note_settings(all, "the cluster", plan->cluster);
+    note_settings(all, "settings of this machine", plan->own);
+    note_settings(all, "settings of the cluster", plan->cluster);
     import_advise(plan);
     if (plan->k3s.data)
         k3s_files_check(&plan->k3s, all);
@@ -134,9 +161,8 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
             all, "the cluster", IMPORT_CHANGES,
             "it gets a new CA and a new key for tokens, so kubeconfigs and tokens must "
             "be made anew. Options of its programs do not move");
-    import_omit(all, plan->k3s.data,
-                streq(import_text_at(plan->cluster, "podNetwork"), "none") ||
-                    streq(import_text_at(plan->cluster, "policies"), "off"));
+    import_omit(all, plan->k3s.data, plan->cluster);
+    import_add_ons_note(all);
     import_edit(all, &(import_edit_input_t){
                          .balances = !streq(import_text_at(plan->cluster, "loadBalancer"), "off"),
                          .refuses_anonymous = import_k3s_refuses_anonymous(all->own_node),
@@ -185,6 +211,8 @@ void import_plan_print_stop(const import_plan_t *plan, text_t *out) {
     }
     text_addf(out, "Now stop k3s on all machines, this one last:\n\n    %s\n", stop);
     add_lines_of_others(plan, former_k3s_stop_line, stop, out);
+    if (plan->other_nodes.len)
+        text_add(out, "\nWhere --prepare has printed another line, type that one.\n");
 }
 
 void import_plan_done(import_plan_t *plan) {
@@ -192,6 +220,13 @@ void import_plan_done(import_plan_t *plan) {
     import_objects_done(&plan->all);
     vec_done(&plan->other_addresses);
     scheme_unref(&plan->scheme);
+}
+
+void import_plan_add_flags(const import_plan_t *plan, option_values_t *flags) {
+    settings_t now = {0};
+    (void)!settings_load(plan->all.arena, vars_settings(plan->k3s.vars), &now, NULL);
+    for (const node_t *n = plan->own->first; n; n = n->next)
+        if (setting_find(n->key)->role && !node_get(now.in_file, n->key)) add_flag(flags, n);
 }
 
 err_t import_plan_write_settings(const import_plan_t *plan, why_t *why) {

@@ -28,5 +28,7 @@ void import_plan_keep_addresses(arena_t *arena, node_t *export, const node_t *ea
 // Adds the steps that prepare and stop k3s, with each machine's data folder in its lines.
 void import_plan_print_stop(const import_plan_t *plan, text_t *out);
 void import_plan_done(import_plan_t *plan);
+// Adds the settings that config.yaml lacks to `flags`, so that they can be tried without a write.
+void import_plan_add_flags(const import_plan_t *plan, option_values_t *flags);
 // Adds the settings that config.yaml lacks to that file, in place of those of an earlier import.
 err_t import_plan_write_settings(const import_plan_t *plan, why_t *why) MUST_USE;

@@ -3,6 +3,7 @@
 #include "cli/troupe/settings/setting_table.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/format/ip.h"
+#include <ctype.h>
 #include <fnmatch.h>
 
 #define DEFAULT_HELM_IMAGE "alpine/helm:3.19.0"
@@ -216,17 +217,82 @@ const import_object_t *import_own_dns_service(const import_objects_t *all) {
 }
 
 // ---- a machine ----------------------------------------------------------------------------------
+// In these tables, "kubelet-arg=FLAG" is a flag of that program of Kubernetes, and "=FLAG" one of
+// any. An option that no table has is lost.
+
 // These have no meaning in Troupe, or are in the objects, or in the settings of the cluster.
-#define WITHOUT_NOTE                                                                         \
-    "agent-token* c config cluster-cidr cluster-dns cluster-domain cluster-init d data-dir " \
-    "debug disable disable-cloud-controller disable-helm-controller disable-kube-proxy "     \
-    "disable-network-policy "                                                                \
-    "embedded-registry etcd-expose-metrics flannel-backend "                                 \
-    "node-ip node-label node-name node-taint private-registry "                              \
-    "protect-kernel-defaults s server service-cidr t token* v with-node-id write-kubeconfig*"
+#define HARMLESS                                                                                  \
+    "advertise-address agent-token* alsologtostderr c cluster-cidr cluster-dns cluster-domain "   \
+    "cluster-init config d data-dir datastore-cafile datastore-certfile datastore-keyfile debug " \
+    "disable disable-apiserver-lb disable-cloud-controller disable-helm-controller "              \
+    "disable-kube-proxy disable-network-policy egress-selector-mode enable-pprof etcd-arg "       \
+    "etcd-expose-metrics etcd-s3-* etcd-snapshot-compress etcd-snapshot-name flannel-backend "    \
+    "flannel-iface flannel-ipv6-masq helm-job-image i kube-cloud-controller* l log node-ip "      \
+    "node-label node-name node-taint o prefer-bundled-bin private-registry "                      \
+    "protect-kernel-defaults s server service-cidr servicelb-namespace supervisor-metrics t "     \
+    "tls-san-security token* v vmodule with-node-id write-kubeconfig* =fail-swap-on =node-ip "    \
+    "=node-labels =profiling =register-with-taints =service-account-issuer =v =vmodule "          \
+    "=cgroup-driver =proxy-mode =ipvs-* =leader-elect* =make-iptables-util-chains"
+
+// These have the flag of Troupe's setting.
+#define SAME_FLAGS                                                                        \
+    "=allowed-unsafe-sysctls =api-audiences =authentication-config =container-log-max-* " \
+    "=event-ttl =eviction-* =max-pods =resolv-conf =root-dir =service-account-jwks-uri "  \
+    "=shutdown-grace-period* kubelet-arg=cluster-dns"
+
+static const struct {
+    const char *names, *key;
+} renamed[] = {{"=audit-policy-file", "auditPolicy"},
+               {"=audit-log-path", "auditLog"},
+               {"=audit-log-maxbackup", "auditLogFiles"},
+               {"=service-node-port-range", "nodePortRange"},
+               {"=token-auth-file", "tokenFile"},
+               {"=default-unreachable-toleration-seconds", "defaultTolerationSeconds"},
+               {"=node-cidr-mask-size =node-cidr-mask-size-ipv4", "nodeRangeBits"},
+               {"=terminated-pod-gc-threshold", "finishedPodsMax"},
+               {"=pod-manifest-path", "staticPodPath"},
+               {"=pod-max-pids", "podPidsLimit"},
+               {"=image-gc-high-threshold", "imageGCHighThresholdPercent"},
+               {"=image-gc-low-threshold", "imageGCLowThresholdPercent"},
+               {"kube-apiserver-arg=bind-address", "apiBindAddress"},
+               {"kubelet-arg=address", "kubeletBindAddress"}};
+
+static const struct {
+    const char *names;
+    import_verdict_t verdict;
+    const char *text;
+} explained[] = {
+    {"=bind-address =metrics-bind-address", IMPORT_CHANGES,
+     "Troupe has no port for the metrics of this program; remove it from Prometheus' targets"},
+    {"=node-monitor-* =node-status-update-frequency =default-not-ready-toleration-seconds",
+     IMPORT_CHANGES, "see `troupe config explain timeouts`"},
+    {"embedded-registry", IMPORT_CHANGES, "only masters serve their images to other nodes"},
+    {"datastore-endpoint", IMPORT_CHANGES, "the masters keep the objects on their own disks"},
+    {"vpn-auth*", IMPORT_CHANGES, "Troupe does not log in to the VPN; let it start at boot"},
+    {"=oidc-*", IMPORT_LOST, "these users cannot log in until you set authenticationConfig"},
+    {"=nodeport-addresses", IMPORT_LOST, "node ports open on all addresses"},
+    {"=admission-control-config-file =enable-admission-plugins =anonymous-auth =authorization-* "
+     "=encryption-provider-config",
+     IMPORT_LOST, "it may have protected the cluster. For Pod Security, label the namespaces"},
+    {"=system-reserved =kube-reserved", IMPORT_LOST, "set reservedMemory"},
+    {"kubelet-arg=config*", IMPORT_LOST, "only maxPods moves; put its other keys into config.yaml"},
+    {"secrets-encryption*", IMPORT_LOST,
+     "Secrets are stored unencrypted until you type `troupe rotate secrets`"},
+    {"docker container-runtime-endpoint", IMPORT_LOST,
+     "k3s-killall.sh leaves these containers running, so two pods could write to one volume. "
+     "Disable k3s and reboot the machine before Troupe starts there. Troupe runs its own "
+     "containerd, and pulls the images again"},
+    {"flannel-external-ip", IMPORT_LOST,
+     "pods reach other nodes only at their internal addresses. Otherwise set "
+     "podNetwork=wireguard, and annotate each Node with its troupe.io/wireguard-address"},
+    {"etcd-s3", IMPORT_LOST, "backups stay on the masters until you set backupLocation"},
+    {"etcd-snapshot-schedule-cron", IMPORT_LOST, "set backupInterval and backupHour"},
+    {"default-local-storage-path", IMPORT_LOST,
+     "new volumes go to the folder volumes of Troupe's data folder; mount the disk there"}};
 
 typedef struct {
     import_objects_t *all;
+    const import_object_t *node;
     const char *subject;
     node_t *settings;
 } settings_builder_t;
@@ -238,97 +304,124 @@ static void set(const settings_builder_t *b, const char *key, const char *value)
     if (*value) import_put(b->all->arena, b->settings, "", key, value);
 }
 
-// Returns the key that has the meaning of a flag of Kubernetes' own programs, or NULL.
-static const char *key_of_flag(const char *flag) {
-    static const char *const renamed[][2] = {
-        {"audit-policy-file", "auditPolicy"},
-        {"audit-log-path", "auditLog"},
-        {"service-node-port-range", "nodePortRange"},
-        {"token-auth-file", "tokenFile"},
-        {"pod-manifest-path", "staticPodPath"},
-        {"pod-max-pids", "podPidsLimit"},
-        {"image-gc-high-threshold", "imageGCHighThresholdPercent"},
-        {"image-gc-low-threshold", "imageGCLowThresholdPercent"}};
+static bool is_one_of(const char *option, const char *names) {
+    const char *flag = strchr(option, '=');
+    return import_name_is(option, names) || (flag && import_name_is(flag, names));
+}
+
+// Returns the key that has the meaning of the option, or NULL.
+static const char *key_of(const char *option) {
     for (size_t i = 0; i < LENGTH_OF(renamed); i++)
-        if (streq(flag, renamed[i][0])) return renamed[i][1];
-    if (!import_name_is(flag, "allowed-unsafe-sysctls api-audiences authentication-config "
-                              "container-log-max-* event-ttl eviction-* max-pods resolv-conf "
-                              "service-account-jwks-uri shutdown-grace-period*"))
-        return NULL;
+        if (is_one_of(option, renamed[i].names)) return renamed[i].key;
+    const char *flag = is_one_of(option, SAME_FLAGS) ? strchr(option, '=') + 1 : "";
     for (const setting_t *s = setting_table; s->key; s++)
-        if (streq(s->flag, flag)) return s->key;
+        if (streq(s->flag, flag) || streq(or_empty(s->k3s), option)) return s->key;
     return NULL;
 }
 
-static void add_component_flag(const settings_builder_t *b, const char *name, const char *text) {
-    char *value = arena_strdup(b->all->arena, text + strspn(text, "-"));
-    const char *flag = strsep(&value, "="), *key = key_of_flag(flag);
-    if (streq(flag, "authentication-config"))
-        import_note_about(b->all, b->subject, IMPORT_CHANGES,
-                          "%s: if it limits `anonymous`, machines can only join once it allows the "
-                          "path /api/v1/namespaces/kube-public/configmaps/cluster-info",
-                          flag);
-    if (key && value)
-        set(b, key, value);
-    else if (has_prefix(flag, "oidc-"))
-        import_note_about(b->all, b->subject, IMPORT_LOST,
-                          "%s: these users cannot log in until you set authenticationConfig", flag);
-    else if (streq(flag, "nodeport-addresses"))
-        import_note_about(b->all, b->subject, IMPORT_LOST,
-                          "%s %s has no effect, so node ports open on all addresses", name, flag);
-    else if (import_name_is(flag, "admission-control-config-file enable-admission-plugins "
-                                  "anonymous-auth authorization-* encryption-provider-config"))
-        import_note_about(b->all, b->subject, IMPORT_LOST,
-                          "%s %s has no effect, and may have protected the cluster. For Pod "
-                          "Security, label the namespaces",
-                          name, flag);
-    else if (!streq(flag, "service-account-issuer"))
-        import_note_about(b->all, b->subject, IMPORT_CHANGES, "%s %s has no effect", name, flag);
+// Returns false unless the schedule is "every N hours" or "daily".
+static bool set_schedule(const settings_builder_t *b, const char *cron) {
+    const char *hour = cron + strspn(cron, "0123456789");
+    const bool is_interval = has_prefix(hour, " */");
+    hour += is_interval ? strlen(" */") : *hour == ' ';
+    const int len = (int)strspn(hour, "0123456789");
+    if (!len || !streq(hour + len, " * * *")) return false;
+    set(b, "backupInterval", is_interval ? arena_printf(b->all->arena, "%.*sh", len, hour) : "24h");
+    if (!is_interval)
+        set(b, "backupHour", arena_printf(b->all->arena, "%ld", strtol(hour, NULL, 10)));
+    return true;
 }
 
+// Returns false if the option does not become a setting as it is, or not at all.
+static bool set_converted(const settings_builder_t *b, const char *option, const char *value) {
+    arena_t *arena = b->all->arena;
+    if (streq(option, "etcd-snapshot-schedule-cron")) return set_schedule(b, value);
+    if (streq(option, "etcd-disable-snapshots")) {
+        set(b, "backupInterval", "0s");
+    } else if (streq(option, "node-external-ip")) {
+        if (!node_get(b->settings, "nodeExternalIP"))
+            set(b, "nodeExternalIP", item_at(arena, value, 0));
+    } else if (streq(option, "tls-san")) {
+        char *lower = arena_strdup(arena, value);
+        for (char *c = lower; *c; c++) *c = (char)tolower((unsigned char)*c);
+        set(b, "certSANs", lower);
+    } else if (streq(option, "bind-address") && !import_node_is_master(b->node)) {
+        set(b, "kubeletBindAddress", value);
+    } else {
+        // k3s has its own port before that of the API server, so these two values close nothing.
+        return streq(option, "kube-apiserver-arg=bind-address") &&
+               import_name_is(value, "127.0.0.1 0.0.0.0");
+    }
+    return true;
+}
+
+// Values are never printed, since they may be secret.
 static void add_argument(const settings_builder_t *b, const char *name, const char *value) {
-    const setting_t *same = setting_table;
-    while (same->key && !streq(or_empty(same->k3s), name)) same++;
-    if (import_name_is(name, WITHOUT_NOTE) || streq(value, "false")) return;
-    if (has_prefix(name, "kube") && has_suffix(name, "-arg"))
-        add_component_flag(b, name, value);
-    else if (streq(name, "secrets-encryption"))
-        import_note_about(b->all, b->subject, IMPORT_LOST,
-                          "Secrets are stored unencrypted until you type `troupe rotate secrets`");
-    else if (import_name_is(name, "docker container-runtime-endpoint"))
-        import_note_about(
-            b->all, b->subject, IMPORT_LOST,
-            "%s: k3s-killall.sh leaves these containers running, so two pods could "
-            "write to one volume. Disable k3s and reboot the machine before Troupe "
-            "starts there. Troupe runs its own containerd, and pulls the images again",
-            name);
-    else if (streq(name, "flannel-external-ip"))
-        import_note_about(b->all, b->subject, IMPORT_LOST,
-                          "%s: pods reach other nodes only at their internal addresses. Otherwise "
-                          "set podNetwork=wireguard, and annotate each Node with its "
-                          "troupe.io/wireguard-address",
-                          name);
-    else if (has_prefix(name, "etcd-s"))
-        import_note_about(b->all, b->subject, IMPORT_CHANGES,
-                          "%s has no effect; see `troupe config explain backupInterval`", name);
-    else if (streq(name, "node-external-ip"))
-        set(b, same->key, node_get(b->settings, same->key) ? "" : item_at(b->all->arena, value, 0));
-    else if (same->key)
-        set(b, same->key, value);
-    else
-        import_note_about(b->all, b->subject, IMPORT_CHANGES, "%s has no effect", name);
+    arena_t *arena = b->all->arena;
+    const char *option = name, *subject = arena_printf(arena, "%s of %s", name, b->subject);
+    if (import_name_is(name, HARMLESS) || streq(value, "false")) return;
+    if (has_prefix(name, "kube") && has_suffix(name, "-arg")) {
+        char *rest = arena_strdup(arena, value + strspn(value, "-"));
+        const char *flag = strsep(&rest, "=");
+        option = arena_printf(arena, "%s=%s", name, flag);
+        subject = arena_printf(arena, "%s %s of %s", name, flag, b->subject);
+        value = rest ? rest : "true";
+    }
+    if (is_one_of(option, HARMLESS) || set_converted(b, option, value)) return;
+    if (is_one_of(option, "=authentication-config"))
+        import_note_about(b->all, subject, IMPORT_CHANGES,
+                          "if it limits `anonymous`, machines can only join once it allows the "
+                          "path /api/v1/namespaces/kube-public/configmaps/cluster-info");
+    const char *key = key_of(option);
+    // The table of settings also has keys that only come close to an option of k3s.
+    for (size_t i = 0; i < LENGTH_OF(explained) && !(key && option != name); i++)
+        if (is_one_of(option, explained[i].names))
+            return import_note_about(b->all, subject, explained[i].verdict, "%s",
+                                     explained[i].text);
+    if (key) return set(b, key, value);
+    import_note_about(b->all, subject, IMPORT_LOST, "Troupe has no such option");
+}
+
+static void add_arguments(const settings_builder_t *b) {
+    static const char *const variables[][2] = {{"K3S_RESOLV_CONF", "resolv-conf"},
+                                               {"K3S_SELINUX", "selinux"},
+                                               {"K3S_VPN_AUTH", "vpn-auth"},
+                                               {"K3S_VPN_AUTH_FILE", "vpn-auth-file"},
+                                               {"K3S_LB_SERVER_PORT", "lb-server-port"},
+                                               {"K3S_DATASTORE_ENDPOINT", "datastore-endpoint"},
+                                               {"K3S_SYSTEM_DEFAULT_REGISTRY",
+                                                "system-default-registry"}};
+    arena_t *arena = b->all->arena;
+    for (size_t i = 0; i < LENGTH_OF(variables); i++) {
+        const char *value = variable_of(arena, b->node, variables[i][0]);
+        if (*value) add_argument(b, variables[i][1], value);
+    }
+    for (k3s_argument_t a = arguments_of(arena, b->node); next_argument(&a);)
+        add_argument(b, a.name, a.value);
+}
+
+// The Node has the result of all options and files, also of those that the import cannot read.
+static void add_status(const settings_builder_t *b) {
+    const char *pods = import_text_at(b->node->tree, "status.capacity.pods");
+    const char *first = import_node_address(b->node);
+    if (!streq(pods, "110")) set(b, "maxPods", pods);
+    set(b, "nodeIP", first);
+    for (const node_t *n = import_first_at(b->node->tree, "status.addresses"); n; n = n->next)
+        if (streq(import_text_at(n, "type"), "InternalIP") && ip_is_v4(first) &&
+            ip_is_v6(import_text_at(n, "address")))
+            set(b, "nodeIPv6", import_text_at(n, "address"));
 }
 
 node_t *import_machine_settings(import_objects_t *all, const import_object_t *node,
                                 const char *issuer) {
     arena_t *arena = all->arena;
     const settings_builder_t b = {.all = all,
+                                  .node = node,
                                   .subject =
                                       arena_printf(arena, "k3s on %s", node ? node->name : ""),
                                   .settings = node_new(arena, NODE_MAP)};
-    set(&b, "resolvConf", variable_of(arena, node, "K3S_RESOLV_CONF"));
-    for (k3s_argument_t a = arguments_of(arena, node); next_argument(&a);)
-        add_argument(&b, a.name, a.value);
+    add_arguments(&b);
+    if (node) add_status(&b);
     // k3s allows these to all pods, because its load balancer needs them.
     if (import_node_is_of_k3s(node) && !is_disabled(arena, node, "servicelb") &&
         !node_get(b.settings, "allowedUnsafeSysctls"))
@@ -343,13 +436,9 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
                               "k3s deletes %s when you uninstall, and Troupe then may not start. "
                               "Move it before, and change %s",
                               n->text, n->key);
-    if (import_k3s_argument(arena, node, "node-ip") ||
-        import_k3s_argument(arena, node, "flannel-iface") ||
-        import_k3s_argument(arena, node, "vpn-auth") ||
-        import_k3s_argument(arena, node, "vpn-auth-file"))
-        set(&b, "nodeIP", import_node_address(node));
     const import_object_t *dns = import_own_dns_service(all);
-    if (dns) set(&b, "clusterDNS", import_text_at(dns->tree, "spec.clusterIP"));
+    if (dns && !node_get(b.settings, "clusterDNS"))
+        set(&b, "clusterDNS", import_text_at(dns->tree, "spec.clusterIP"));
     if (!streq(find_domain(all), "cluster.local")) set(&b, "clusterDomain", find_domain(all));
     if (node && node != all->own_node && !import_node_is_master(node)) return b.settings;
     set(&b, "serviceRange", item_at(arena, find_service_ranges(all), 0));
@@ -384,19 +473,41 @@ static void note_cni_plugins(import_objects_t *all) {
 }
 
 // k3s' own load balancer makes a DaemonSet for each Service.
+static bool uses_service_lb(const import_objects_t *all) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        if (import_object_is(o, "DaemonSet") && has_prefix(o->name, "svclb-")) return true;
+    return false;
+}
+
+// A Service with a class is left alone by Troupe, so it decides nothing.
 static bool has_other_balancer(const import_objects_t *all) {
-    bool has_address = is_disabled(all->arena, all->own_node, "servicelb");
-    for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
-        if (import_object_is(o, "DaemonSet") && has_prefix(o->name, "svclb-")) return false;
-        has_address |= streq(o->name, "ipaddresspools.metallb.io") ||
-                       (import_object_is(o, "Service") &&
-                        import_first_at(o->tree, "status.loadBalancer.ingress"));
-    }
-    return has_address;
+    const import_object_t *server = find_server(all);
+    bool has_other = is_disabled(all->arena, server, "servicelb");
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++)
+        has_other |=
+            (streq(o->name, "ipaddresspools.metallb.io") && !import_node_is_of_k3s(server)) ||
+            (import_object_is(o, "Service") &&
+             !*import_text_at(o->tree, "spec.loadBalancerClass") &&
+             import_first_at(o->tree, "status.loadBalancer.ingress"));
+    return has_other && !uses_service_lb(all);
+}
+
+static bool turns_services_off(import_objects_t *all, const char *network) {
+    if (!streq(cluster_argument(all, "disable-kube-proxy"), "true")) return false;
+    const char *user = !streq(network, "none") ? "pod network"
+                       : uses_service_lb(all)  ? "load balancer"
+                                               : NULL;
+    if (user)
+        import_note_about(all, "disable-kube-proxy", IMPORT_LOST,
+                          "Troupe routes Services beside your own program, because its %s needs "
+                          "that. Replace it, and then set services=off",
+                          user);
+    return !user;
 }
 
 // The image of k3s' own Jobs is on the machine already. Before v0.9 it has no program `helm`.
 static const char *find_helm_image(const import_objects_t *all) {
+    if (*cluster_argument(all, "helm-job-image")) return cluster_argument(all, "helm-job-image");
     for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
         const char *image =
             import_text_at(import_first_at(o->tree, "spec.template.spec.containers"), "image");
@@ -439,7 +550,9 @@ node_t *import_cluster_settings(import_objects_t *all) {
                           "Troupe has dual stack only with IPv4 as the first family. Make a new "
                           "cluster, and apply your manifests there");
     import_put(arena, map, "", "ingress", "off");
-    import_put(arena, map, "", "loadBalancer", has_other_balancer(all) ? "off" : "nodes");
+    const bool is_off = turns_services_off(all, network);
+    if (is_off) import_put(arena, map, "", "services", "off");
+    import_put(arena, map, "", "loadBalancer", is_off || has_other_balancer(all) ? "off" : "nodes");
     import_put(arena, map, "", "podNetwork", network);
     import_put(arena, map, "", "policies", lacks_policies ? "off" : "on");
     if (*pods && *services) {

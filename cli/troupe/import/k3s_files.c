@@ -7,6 +7,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/ca_chain.h"
 #include "runtime/format/base64.h"
+#include "runtime/io/config_tree.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -114,13 +115,24 @@ static void check_image_room(const k3s_files_t *k3s, import_objects_t *all) {
                           (unsigned long long)(room >> 20));
 }
 
+// maxPods is taken from the Node.
+static void check_kubelet_file(const k3s_files_t *k3s, const char *path, import_objects_t *all) {
+    text_t keys = {.arena = k3s->arena};
+    node_t *map = NULL;
+    why_t why;
+    if (config_tree_load_map(k3s->arena, path, &map, &why)) text_add(&keys, " those of this file");
+    for (const node_t *n = map ? map->first : NULL; n; n = n->next)
+        if (!import_name_is(n->key, "apiVersion kind maxPods")) text_addf(&keys, " %s", n->key);
+    if (keys.len)
+        import_note_about(all, path, IMPORT_LOST, "put these keys into config.yaml:%s", keys.at);
+}
+
 static void check_kubelet_files(const k3s_files_t *k3s, import_objects_t *all) {
     glob_t found = {0};
     (void)glob(own_path(k3s, "agent/etc/kubelet.conf.d/*.conf"), 0, NULL, &found);
     for (size_t i = 0; i < found.gl_pathc; i++)
         if (!has_suffix(found.gl_pathv[i], "/00-k3s-defaults.conf"))
-            import_note_about(all, arena_strdup(k3s->arena, found.gl_pathv[i]), IMPORT_CHANGES,
-                              "it has no effect; put its keys, such as maxPods, into config.yaml");
+            check_kubelet_file(k3s, arena_strdup(k3s->arena, found.gl_pathv[i]), all);
     globfree(&found);
 }
 
@@ -168,7 +180,7 @@ void k3s_files_check_node(const k3s_files_t *k3s, import_objects_t *all) {
     check_resolver(k3s, all);
     for (size_t i = 0; i < LENGTH_OF(templates); i++)
         if (!fs_is_missing(own_path(k3s, templates[i])))
-            import_note_about(all, own_path(k3s, templates[i]), IMPORT_CHANGES,
+            import_note_about(all, own_path(k3s, templates[i]), IMPORT_LOST,
                               "it has no effect; put its additions into containerd-extra.toml");
     if (fs_has_content(own_path(k3s, "agent/pod-manifests")))
         import_note_about(all, own_path(k3s, "agent/pod-manifests"), IMPORT_LOST,
@@ -328,6 +340,29 @@ static err_t check_room(const k3s_files_t *k3s, uint64_t bytes, why_t *why) {
                    k3s->vars->data, (unsigned long long)(needed >> 20));
 }
 
+// Returns true if ctr has written the images to `path`.
+static bool export_to(const char *path, const char *const *names, size_t len, text_t *errors) {
+    ctr_words_t words = {0};
+    vec_push(&words, "export");
+    vec_push(&words, path);
+    for (size_t i = 0; i < len; i++) vec_push(&words, names[i]);
+    text_reset(errors);
+    return !run_ctr(&words, NULL, errors);
+}
+
+// One image, such as one with an invalid name, fails the export of all. Returns true if some of the
+// images are removed from `names`, and some remain.
+static bool remove_failing(ctr_words_t *names, text_t *errors) {
+    const size_t len = names->len;
+    for (size_t i = len; i-- > 0;) {
+        if (export_to("/dev/null", &names->at[i], 1, errors)) continue;
+        printf("The image %s is not copied: %.*s\n", names->at[i],
+               (int)strcspn(text_str(errors), "\n"), text_str(errors));
+        vec_remove(names, i);
+    }
+    return names->len && names->len < len;
+}
+
 // It replaces the archive of an earlier import, unless k3s has stopped.
 static err_t export_images(const k3s_files_t *k3s, const char *path, why_t *why) {
     const char *part =
@@ -335,21 +370,23 @@ static err_t export_images(const k3s_files_t *k3s, const char *path, why_t *why)
     text_t errors = {.arena = k3s->arena};
     uint64_t bytes = count_image_bytes(k3s);
     if (!bytes) return why_set(why, ERR_NOT_FOUND, "%s has none", k3s->data);
-    ctr_words_t words = {0};
-    vec_push(&words, "export");
-    vec_push(&words, part);
+    ctr_words_t names = {0};
     err_t err = fs_make_dirs(arena_printf(k3s->arena, "%s/images", k3s->vars->data), 0755, why);
-    if (!err) err = list_images(k3s, &words, why);
+    if (!err) err = list_images(k3s, &names, why);
     if (!err) (void)unlink(path);
     if (!err) err = check_room(k3s, bytes, why);
-    if (err || words.len == 2) {
-        vec_done(&words);
+    if (err || !names.len) {
+        vec_done(&names);
         return err;
     }
-    printf("Copying %zu images to %s.\n", words.len - 2, path);
+    printf("Copying %zu images to %s.\n", names.len, path);
     fflush(stdout);
-    if (run_ctr(&words, NULL, &errors))
+    if (!export_to(part, names.at, names.len, &errors)) {
         err = why_set(why, ERR_IO, "ctr images export: %.300s", text_str(&errors));
+        if (remove_failing(&names, &errors) && export_to(part, names.at, names.len, &errors))
+            err = ERR_OK;
+    }
+    vec_done(&names);
     CLEANUP(close_fdp) int fd = err ? -1 : open(part, O_RDONLY | O_CLOEXEC);
     if (!err && fsync(fd)) err = why_errno(why, errno, "%s", part);
     if (!err && rename(part, path)) err = why_errno(why, errno, "%s", path);

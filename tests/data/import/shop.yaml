@@ -1,4 +1,4 @@
-# The template of a chart for tests/e2e/cluster/test_import.sh: a site with a password, which shows a table of PostgreSQL.
+# The template of a chart for tests/e2e/import/test_import.sh: a site with a password, which shows a table of PostgreSQL.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: data}

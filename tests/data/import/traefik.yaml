@@ -1,4 +1,4 @@
-# The template of a chart for tests/e2e/cluster/test_import.sh: Traefik behind a load balancer.
+# The template of a chart for tests/e2e/import/test_import.sh: Traefik behind a load balancer.
 apiVersion: v1
 kind: ServiceAccount
 metadata: {name: traefik}

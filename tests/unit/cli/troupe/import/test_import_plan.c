@@ -23,7 +23,7 @@
     ", namespace: kube-system}, data: " data "},"
 
 // Returns the report, the lines for other machines, and the objects that move as JSON.
-static const char *outcome_of(arena_t *arena, const char *objects) {
+static const char *outcome_of(arena_t *arena, const char *objects, bool lists_all) {
     const topology_vars_t vars = {.data = "/data", .config = "/config"};
     const char *yaml =
         arena_printf(arena, "{issuer: 'https://old', timeZone: Europe/Berlin, objects: [%s]}",
@@ -35,7 +35,7 @@ static const char *outcome_of(arena_t *arena, const char *objects) {
     cr_assert_eq(config_tree_parse(arena, "export", yaml, strlen(yaml), &export, &why), ERR_OK,
                  "%s", why.text);
     import_plan_init(&plan, arena, &vars, export);
-    import_report(&plan.all, IMPORT_WORKS, &out);
+    import_report(&plan.all, lists_all, &out);
     text_add(&out, text_str(&plan.others));
     if (plan.k3s.data) import_plan_print_stop(&plan, &out);
     for (size_t i = 0; i < plan.all.len; i++)
@@ -45,14 +45,16 @@ static const char *outcome_of(arena_t *arena, const char *objects) {
 }
 
 // A text that begins with "!" must be missing.
-static void expect_outcome(const char *objects, const char *const *texts) {
+static void expect_outcome(const char *objects, bool lists_all, const char *const *texts) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *outcome = outcome_of(&arena, objects);
+    const char *outcome = outcome_of(&arena, objects, lists_all);
     for (; *texts; texts++)
         cr_expect_eq(!strstr(outcome, *texts + (**texts == '!')), **texts == '!', "%s in:\n%s",
                      *texts, outcome);
 }
-#define EXPECT(objects, ...) expect_outcome(objects, (const char *const[]){__VA_ARGS__, NULL})
+#define EXPECT(objects, ...) expect_outcome(objects, true, (const char *const[]){__VA_ARGS__, NULL})
+#define EXPECT_SHORT(objects, ...) \
+    expect_outcome(objects, false, (const char *const[]){__VA_ARGS__, NULL})
 
 Test(import_plan, options_become_settings_or_are_named)
 {
@@ -62,8 +64,9 @@ Test(import_plan, options_become_settings_or_are_named)
                   "\"--oidc-client-id=x\", \"--secrets-encryption\", \"--selinux\""),
            "certSANs=a.test,b.test", "podRange=10.9.0.0/16", "serviceRangeIPv6=fd00:2::/112",
            "podNetwork=wireguard", "serviceAccountIssuer=https://old",
-           "LOST      k3s on s1: oidc-client-id", "LOST      k3s on s1: Secrets are stored",
-           "changes   k3s on s1: selinux has no effect");
+           "LOST      kube-apiserver-arg oidc-client-id of k3s on s1: these users",
+           "LOST      secrets-encryption of k3s on s1: Secrets are stored",
+           "LOST      selinux of k3s on s1");
     ASSERT_NO_LEAKS();
 }
 
@@ -79,10 +82,10 @@ Test(import_plan, pods_keep_the_sysctls_that_k3s_allows)
 {
     EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1, annotations: "
                       "{k3s.io/node-args: '[\"agent\"]'}}}",
-           "allowedUnsafeSysctls=net.ipv4.ip_forward,net.ipv6.conf.all.forwarding\n",
+           "allowedUnsafeSysctls=net.ipv4.ip_forward,net.ipv6.conf.all.forwarding ",
            "on a1: --allowed-unsafe-sysctls=net.ipv4.ip_forward,");
     EXPECT(SERVER(", \"--kubelet-arg\", \"allowed-unsafe-sysctls=net.core.*\""),
-           "allowedUnsafeSysctls=net.core.*\n");
+           "allowedUnsafeSysctls=net.core.* ");
     EXPECT(SERVER(", \"--disable\", \"servicelb\""), "!allowedUnsafeSysctls");
     ASSERT_NO_LEAKS();
 }
@@ -115,9 +118,9 @@ Test(import_plan, a_manifest_that_will_have_another_effect_is_named)
         cr_expect(!fs_write(arena_printf(&arena, "%s/%s", folder, files[i][0]), files[i][1],
                             strlen(files[i][1]), NULL));
     EXPECT(arena_printf(&arena, SERVER(", \"--data-dir\", \"%s\""), dir),
-           "works     manifest a.yaml", "changes   manifest b.yaml: ConfigMap m is also in a.yaml",
+           "copied    manifest a.yaml", "changes   manifest b.yaml: ConfigMap m is also in a.yaml",
            "LOST      manifest c.yaml: its ConfigMap m is replaced by the one in a.yaml",
-           "changes   manifest d.yaml: its objects stay", "dta", "works     manifest e.yaml",
+           "changes   manifest d.yaml: its objects stay", "dta", "copied    manifest e.yaml",
            "Lost: 1");
     cr_expect(!tree_remove(dir, TREE_MOUNTS_STAY, NULL));
 }
@@ -131,6 +134,8 @@ Test(import_plan, an_option_that_join_would_refuse_is_named_before)
     EXPECT(AGENT_WITH("eviction-soft-grace-period=memory.available=1m,nodefs.available=2m"),
            "LOST      Node a1: `troupe join` refuses", "make them equal");
     EXPECT(AGENT_WITH("max-pods=many"), "LOST      Node a1: `troupe join` refuses");
+    EXPECT(AGENT_WITH("address=nas"), "LOST      Node a1", "--kubelet-bind-address must be");
+    EXPECT(AGENT_WITH("allowed-unsafe-sysctls=net.core.*,vm.x"), "LOST      Node a1");
     EXPECT(AGENT_WITH("max-pods=200"), "Lost: 0");
     ASSERT_NO_LEAKS();
 }
@@ -144,17 +149,6 @@ Test(import_plan, a_tainted_node_that_begins_to_serve_load_balancers_is_named)
     EXPECT(TAINTED("edge", "NoSchedule"), "LOST      Node a1: it will serve load balancers");
     EXPECT(TAINTED("edge", "PreferNoSchedule"), "Lost: 0");
     EXPECT(TAINTED("CriticalAddonsOnly", "NoExecute"), "Lost: 0");
-    ASSERT_NO_LEAKS();
-}
-
-Test(import_plan, a_backup_agent_that_would_find_no_volumes_is_named)
-{
-#define AGENT_OF(volume)                                                              \
-    SERVER("")                                                                        \
-    "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: a}, spec: {volumes: " \
-    "[{name: " volume ", hostPath: {path: /var/lib/kubelet/pods}}]}}"
-    EXPECT(AGENT_OF("host-pods"), "LOST      Pod a/p: it finds no local volumes");
-    EXPECT(AGENT_OF("mountpoint-dir"), "Lost: 0");
     ASSERT_NO_LEAKS();
 }
 
@@ -288,8 +282,8 @@ Test(import_plan, options_of_all_programs_and_of_the_environment_count)
             "\"--kube-scheduler-arg\", \"config=/a\"") "{apiVersion: v1, kind: Node, metadata: "
                                                        "{name: a1, annotations: {k3s.io/node-env: "
                                                        "'{\"K3S_RESOLV_CONF\": \"/r\"}'}}}",
-        "LOST      k3s on s1: kube-proxy-arg nodeport-addresses",
-        "kube-scheduler-arg config has no effect", "on a1: --resolv-conf=/r");
+        "LOST      kube-proxy-arg nodeport-addresses of k3s on s1",
+        "LOST      kube-scheduler-arg config", "on a1: --resolv-conf=/r");
     ASSERT_NO_LEAKS();
 }
 
@@ -409,7 +403,7 @@ Test(import_plan, the_options_of_k3s_decide_on_pod_network_and_policies)
 
 Test(import_plan, containers_that_outlive_k3s_are_named)
 {
-    EXPECT(SERVER(", \"--docker\""), "LOST      k3s on s1: docker: k3s-killall.sh leaves");
+    EXPECT(SERVER(", \"--docker\""), "LOST      docker of k3s on s1: k3s-killall.sh leaves");
     EXPECT(SERVER(", \"--container-runtime-endpoint\", \"unix:///run/crio/crio.sock\""), "Lost: 1",
            "!containerdSocket");
     ASSERT_NO_LEAKS();
@@ -424,7 +418,7 @@ Test(import_plan, addresses_of_nodes_and_both_families_are_kept_or_named)
            "nodeExternalIP=203.0.113.5", "Lost: 0");
     EXPECT(SERVER(", \"--cluster-cidr\", \"fd00:1::/56,10.9.0.0/16\""), "Lost: 1");
     EXPECT(SERVER(", \"--vpn-auth-file\", \"/a\""), "nodeIP=127.0.0.1");
-    EXPECT(SERVER(", \"--flannel-external-ip\""), "LOST      k3s on s1: flannel-external-ip");
+    EXPECT(SERVER(", \"--flannel-external-ip\""), "LOST      flannel-external-ip");
     ASSERT_NO_LEAKS();
 }
 
@@ -744,4 +738,186 @@ Test(import_plan, an_old_k3s_names_the_folder_of_its_programs)
                WORKER("a2", "k3s.io/node-env: '{\"K3S_DATA_DIR\": \"/new/data/k3s\"}'"),
            "--k3s-data /old\n", "--k3s-data /new/data/k3s\n");
     ASSERT_NO_LEAKS();
+}
+
+#define OPTION(name, value) ", \"--" name "\", \"" value "\""
+
+Test(import_plan, an_option_with_a_key_is_carried)
+{
+    EXPECT(SERVER(OPTION("kube-apiserver-arg", "bind-address=192.0.2.1") OPTION(
+               "kubelet-arg", "address=127.0.0.1") OPTION("kubelet-arg", "root-dir=/mnt/kubelet")
+                      OPTION("etcd-snapshot-retention", "30") OPTION("etcd-snapshot-dir", "/mnt/b")
+                          OPTION("tls-san", "NAS.Home.test")
+                              OPTION("kube-controller-manager-arg", "node-cidr-mask-size=23")),
+           "apiBindAddress=192.0.2.1", "kubeletBindAddress=127.0.0.1", "rootDir=/mnt/kubelet",
+           "backupKeep=30", "backupDir=/mnt/b", "certSANs=nas.home.test", "nodeRangeBits=23",
+           "Lost: 0");
+    EXPECT(SERVER(OPTION("kube-apiserver-arg", "bind-address=127.0.0.1")), "!BindAddress");
+    EXPECT(SERVER("") WORKER("a1", "k3s.io/node-args: '[\"agent\"" OPTION("bind-address",
+                                                                          "192.0.2.2") "]'"),
+           "--kubelet-bind-address=192.0.2.2", "!--api-bind-address");
+    EXPECT(SERVER(OPTION("etcd-snapshot-schedule-cron", "0 */6 * * *")), "backupInterval=6h ",
+           "Lost: 0");
+    EXPECT(SERVER(OPTION("etcd-snapshot-schedule-cron", "30 03 * * *")),
+           "backupInterval=24h backupHour=3 ");
+    EXPECT(SERVER(OPTION("etcd-snapshot-schedule-cron", "0 3 * * 1")),
+           "!backupInterval=", "Lost: 1");
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1}, status: {capacity: "
+                      "{pods: '250'}}}",
+           "on a1: --max-pods=250");
+}
+
+Test(import_plan, an_option_is_lost_unless_it_is_known_to_be_harmless)
+{
+    EXPECT(SERVER(OPTION("of-tomorrow", "secret") OPTION("kubelet-arg", "feature-gates=A=true")
+                      OPTION("etcd-s3", "true") OPTION("etcd-s3-bucket", "b")
+                          OPTION("default-local-storage-path", "/mnt")
+                              OPTION("kubelet-arg", "config=/etc/k")),
+           "LOST      of-tomorrow", "LOST      kubelet-arg feature-gates", "LOST      etcd-s3 of",
+           "LOST      default-local-storage-path", "LOST      kubelet-arg config", "Lost: 5");
+    EXPECT(SERVER("") WORKER("a1", "k3s.io/node-env: '{\"K3S_SELINUX\": \"true\"}'"),
+           "LOST      selinux of k3s on a1");
+    EXPECT(SERVER(OPTION("write-kubeconfig-mode", "644") OPTION("kubelet-arg", "v=2")
+                      OPTION("etcd-s3", "false")
+                          OPTION("kube-scheduler-arg", "bind-address=0.0.0.0")),
+           "Lost: 0", "!BindAddress", "changes   kube-scheduler-arg bind-address");
+}
+
+#define WORKLOAD(kind, metadata, container)                      \
+    "{apiVersion: apps/v1, kind: " kind ", metadata: {" metadata \
+    "}, spec: {template: {spec: {containers: [{" container "}]}}}},"
+
+Test(import_plan, services_are_off_without_kube_proxy_unless_a_feature_needs_them)
+{
+#define NO_PROXY  ", \"--disable-kube-proxy\""
+#define OWN_PROXY WORKLOAD("DaemonSet", "name: kube-proxy, namespace: kube-system", "")
+    EXPECT(SERVER(NO_FLANNEL NO_PROXY) OWN_PROXY, "services=off loadBalancer=off", "Lost: 0",
+           "\"kube-proxy\"");
+    EXPECT(SERVER(NO_FLANNEL) OWN_PROXY, "!services=", "!\"kube-proxy\"");
+    EXPECT(SERVER(NO_PROXY), "LOST      disable-kube-proxy", "its pod network", "!services=off ");
+    EXPECT(SERVER(NO_FLANNEL NO_PROXY)
+               WORKLOAD("DaemonSet", "name: svclb-a, namespace: kube-system", ""),
+           "its load balancer", "loadBalancer=nodes");
+}
+
+Test(import_plan, each_node_keeps_its_addresses)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1}, status: {addresses: "
+                      "[{type: InternalIP, address: 100.64.0.2}, "
+                      "{type: InternalIP, address: 'fd00::2'}]}}",
+           "nodeIP=127.0.0.1", "on a1: --node-ip=100.64.0.2 --node-ipv6=");
+}
+
+Test(import_plan, a_load_balancer_of_another_class_leaves_that_of_troupe_on)
+{
+#define SERVED(spec)                                                                   \
+    SERVER("")                                                                         \
+    "{apiVersion: v1, kind: Service, metadata: {name: b, namespace: a}, spec: {type: " \
+    "LoadBalancer" spec "}, status: {loadBalancer: {ingress: [{hostname: b.example}]}}}"
+    EXPECT(SERVED(", loadBalancerClass: tailscale"), "loadBalancer=nodes", "b.example");
+    EXPECT(SERVED(""), "loadBalancer=off");
+}
+
+Test(import_plan, a_provisioner_of_the_user_keeps_its_classes)
+{
+#define PROVISIONER(container)                                                                    \
+    SERVER("")                                                                                    \
+    VOLUME("/disk/v") WORKLOAD(                                                                   \
+        "Deployment", "name: mine, namespace: a",                                                 \
+        container) "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: bulk}, " \
+                   "provisioner: rancher.io/local-path, parameters: {nodePath: /disk}},"
+    EXPECT(PROVISIONER("image: rancher/local-path-provisioner"), "nodePath",
+           "!not deleted with its claim");
+    EXPECT(PROVISIONER("image: rancher/local-path-provisioner, args: [--provisioner-name, "
+                       "cluster.local/mine]"),
+           "!nodePath", "not deleted with its claim");
+    EXPECT(SERVER("")
+               SYSTEM_MAP("local-path-config", "{config.json: '[\"/missing/k3s/storage\"]'}"),
+           "LOST      ConfigMap kube-system/local-path-config");
+}
+
+Test(import_plan, what_helm_flux_or_argo_cd_owns_is_not_left_out)
+{
+#define MANAGED_DNS(mark)                                                         \
+    SERVER("")                                                                    \
+    SYSTEM_MAP("coredns", "{Corefile: '.:53'}") SELECTING("kube-dns", "kube-dns") \
+        WORKLOAD("Deployment", "name: coredns, namespace: kube-system, " mark, "")
+    EXPECT(MANAGED_DNS("labels: {a: b}"), "built in", "!\"Corefile\"");
+    EXPECT(MANAGED_DNS("annotations: {meta.helm.sh/release-name: dns}"), "!built in",
+           "\"Corefile\"", "\"Service\"");
+    EXPECT(MANAGED_DNS("labels: {kustomize.toolkit.fluxcd.io/name: dns}"), "!built in",
+           "\"Corefile\"");
+    EXPECT(MANAGED_DNS("annotations: {argocd.argoproj.io/tracking-id: dns}"), "!built in",
+           "\"Corefile\"");
+}
+
+Test(import_plan, a_known_add_on_gets_its_verdict_and_its_values)
+{
+#define LONGHORN(container) \
+    SERVER("") WORKLOAD("Deployment", "name: longhorn-driver-deployer, namespace: l", container)
+    EXPECT_SHORT(LONGHORN(""), "LOST      Longhorn: ", "csi.kubeletRootDir=/var/lib/kubelet",
+                 "read, but not run");
+    EXPECT_SHORT(LONGHORN("env: [{name: KUBELET_ROOT_DIR, value: /var/lib/kubelet}]"),
+                 "stays     Longhorn", "Lost: 0");
+    EXPECT_SHORT(SERVER("") WORKLOAD("DaemonSet", "name: node-agent, namespace: v",
+                                     "image: 'velero/velero:v1'"),
+                 "LOST      Velero: ");
+    EXPECT_SHORT(SERVER("") WORKLOAD("Deployment", "name: velero, namespace: v",
+                                     "image: 'velero/velero:v1'"),
+                 "Lost: 0");
+    EXPECT_SHORT(SERVER("") WORKLOAD("DaemonSet", "name: a, namespace: a",
+                                     "image: ghcr.io/kubereboot/kured")
+                     WORKLOAD("Deployment", "name: b, namespace: a",
+                              "image: ghcr.io/fluxcd/source-controller")
+                         WORKLOAD("Deployment", "name: c, namespace: a",
+                                  "image: ghcr.io/fluxcd/helm-controller"),
+                 "stays     kured, Flux: ");
+}
+
+Test(import_plan, the_short_report_counts_what_is_copied_and_what_is_alike)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t objects = {.arena = &arena};
+    text_add(&objects, SERVER(""));
+    for (int i = 0; i < 100; i++)
+        text_addf(&objects,
+                  "{apiVersion: v1, kind: Secret, metadata: {name: s%1$d, namespace: a}},"
+                  "{apiVersion: v1, kind: Pod, metadata: {name: p%1$d, namespace: a}, spec: "
+                  "{restartPolicy: Never, runtimeClassName: r%1$d}},"
+                  "{apiVersion: x.k8s.io/v1, kind: Odd, metadata: {name: o%1$d}},",
+                  i);
+    const char *report = outcome_of(&arena, objects.at, false);
+    size_t lines = 0;
+    for (const char *at = report; at < strstr(report, "Lost: "); at++) lines += *at == '\n';
+    cr_expect_leq(lines, 12, "%s", report);
+    EXPECT_SHORT(objects.at, "!copied  ", "201 objects are copied",
+                 "Pod a/p0, Pod a/p1, Pod a/p2 and 97 more: it has not ended", "RuntimeClass r2\n",
+                 "!RuntimeClass r3\n", "of which 97 are like those above",
+                 "LOST      Odd o0, Odd o1, Odd o2 and 97 more");
+    EXPECT(objects.at, "copied    Secret a/s99", "RuntimeClass r99", "LOST      Odd o99");
+}
+
+Test(import_plan, a_volume_may_name_its_node_by_a_field)
+{
+    EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1, labels: "
+                      "{kubernetes.io/hostname: host1}}},"
+                      "{apiVersion: v1, kind: PersistentVolume, metadata: {name: v, annotations: "
+                      "{pv.kubernetes.io/provisioned-by: rancher.io/local-path}}, "
+                      "spec: {local: {path: /missing/k3s/storage/v}, nodeAffinity: {required: "
+                      "{nodeSelectorTerms: [{matchFields: "
+                      "[{key: metadata.name, operator: In, values: [a1]}]}]}}}}",
+           "\"troupe.io/imported-on\":\"host1\"",
+           "\"matchExpressions\":[{\"key\":\"kubernetes.io/hostname\"", "!matchFields", "Lost: 0");
+}
+
+Test(import_plan, a_release_that_has_failed_is_named_so)
+{
+#define REVISION(number, status)                                                          \
+    "{apiVersion: v1, kind: Secret, metadata: {name: r" number ", namespace: a, labels: " \
+    "{owner: helm, name: c, version: '" number "', status: " status "}}},"
+    EXPECT(CHART REVISION("1", "failed"), "status failed; Helm installs it again", "!no release",
+           "!\"imported\"");
+    EXPECT(CHART REVISION("10", "failed") REVISION("9", "deployed"), "status failed; it stays so",
+           "\"imported\"");
+    EXPECT(CHART REVISION("1", "uninstalled"), "it has no release");
 }

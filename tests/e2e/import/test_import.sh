@@ -6,7 +6,7 @@
 . "$here/tests/e2e/k3s.sh"
 k3s_new
 k3s_image traefik "$TOOLS/bin/traefik"; k3s_image klipper-helm "$CLIENTS/helm"; k3s_image unused
-k3s_add s1 11; k3s_add a1 12
+k3s_add s1 11 new; k3s_add a1 12 old k3s-node
 SERVER=$WORK/s1/lib/rancher/k3s/server
 # shellcheck disable=SC2034
 CTL_HOST=s1
@@ -54,9 +54,11 @@ identities() {
 printf 'mirrors:\n  registry.example:\n    endpoint: ["https://mirror.example"]\n' > "$WORK/s1/etc/rancher/k3s/registries.yaml"
 on s1 sh -c "echo HTTPS_PROXY=http://proxy.example > /etc/systemd/system/k3s.service.env
     mkdir -p $K3S/agent/etc/kubelet.conf.d; echo 'maxPods: 250' > $K3S/agent/etc/kubelet.conf.d/10-own.conf"
-k3s_start s1 server --tls-san api.example --kubelet-arg max-pods=77 --selinux --token '********'
+OPTIONS=(server --tls-san API.example --kubelet-arg=max-pods=77 --embedded-registry --etcd-snapshot-retention=30 --token secret)
+k3s_start s1 "${OPTIONS[@]}"
 k3s_start a1 agent --node-external-ip 203.0.113.7
 k3s_own_objects
+on a1 ctr -a /run/k3s/containerd/containerd.sock -n k8s.io images tag docker.io/library/unused:latest Bad_Name > /dev/null
 kube create service loadbalancer pending --tcp 80 > /dev/null # it is older than the Service that has the port
 check "Traefik is installed" install_traefik
 check "and a shop" install_shop
@@ -80,10 +82,13 @@ LEGACY=$(kube get secret -n shop reader -o 'jsonpath={.data.token}' | base64 -d)
 troupe_files() { find "$WORK"/s1/{lib,etc}/troupe -type f | sort; }
 troupe_files > "$WORK/files"
 REPORT=$(on s1 troupe import --dry-run 2>&1); echo "$REPORT" > "$WORK/report.out"
-check_text "the dry run says what works" '^works +IngressRoute shop/shop' "$REPORT"
-check_text "where the data stay" "^works +PersistentVolume .*shop/data.*$FOLDER" "$REPORT"
+check "the dry run fits on a screen" test "$(wc -l <<< "$REPORT")" -le 24
+ALL=$(on s1 troupe import --dry-run --all 2>&1)
+check_text "with --all it says what is copied" '^copied +IngressRoute shop/shop' "$ALL"
+check_text "where the data stay" "^copied +PersistentVolume .*shop/data.*$FOLDER" "$ALL"
+check_text "it names the settings" '^stays +settings of this machine: .*backupKeep=30' "$REPORT"
 check_text "what is built in" '^built in +Deployment kube-system/coredns' "$REPORT"
-check_text "which options have no effect" '^changes +k3s on s1: selinux' "$REPORT"
+check_text "which options have no effect" '^changes +embedded-registry of k3s on s1' "$REPORT"
 check_text "and that nothing is lost" 'Lost: 0' "$REPORT"
 check_text "a data folder in k3s' own is refused" 'choose another' "$(on a1 troupe import --prepare --data "$K3S/storage/troupe" 2>&1)"
 check_text "an agent names its command" 'import --prepare' "$(on a1 troupe import 2>&1)"
@@ -91,7 +96,13 @@ on a1 mkdir -p /var/lib/stale/agent/etc /var/lib/programs/data/current
 check_text "a folder that k3s does not use is refused" "k3s runs with the folder $K3S," "$(on a1 troupe import --prepare --k3s-data /var/lib/stale 2>&1)"
 check_text "and so is one with only its programs" 'programs/agent is missing' "$(on a1 troupe import --prepare --k3s-data /var/lib/programs 2>&1)"
 check_text "which proxy is lost" '^changes .*k3s.service.env: its proxy' "$REPORT"
-check_text "and which options of the kubelet" '^changes .*kubelet.conf.d/10-own.conf' "$REPORT"
+on s1 sh -c "echo 'cpuManagerPolicy: static' > $K3S/agent/etc/kubelet.conf.d/20-own.conf"
+k3s_annotate s1 "${OPTIONS[@]}" --kube-apiserver-arg audit-policy-file=/etc/missing.yaml
+WRONG=$(on s1 troupe import --dry-run 2>&1; echo "exit $?")
+check_text "and which options of the kubelet" '^LOST .*20-own.conf: .*cpuManagerPolicy' "$WRONG"
+check_text "it tries the settings that the import would write" 'Troupe would not start.*missing.yaml' "$WRONG"
+check_text "and fails with them" '^exit [1-9]' "$WRONG"
+on s1 rm "$K3S/agent/etc/kubelet.conf.d/20-own.conf"; k3s_annotate s1 "${OPTIONS[@]}"
 on a1 sh -c 'mkdir /run/small && mount -t tmpfs -o size=1m small /run/small'
 check_text "images do not fill a disk" 'not copied.*MiB of free space' "$(on a1 troupe import --prepare --data /run/small --yes 2>&1)"
 on a1 mount -o "remount,size=$((2 * $(du -sk "$WORK/images" | cut -f1)))k" /run/small
@@ -116,8 +127,19 @@ join_agent() {
 on a1 ln -s /var/lib/rancher/k3s/agent /var/lib/big
 check_text "a data folder that leads into k3s' folder is refused" 'k3s deletes /var/lib/big/new' "$(on a1 troupe import --prepare --data /var/lib/big/new 2>&1)"
 begin_import
+check "the objects are read again after the copy of the images" \
+    test "$(jq -r .readMs "$WORK/s1/lib/troupe/import/objects.json")" -ge "$(date -r "$WORK/s1/lib/troupe/images/from-k3s.tar" +%s%3N)"
 check_text "a reset is refused while the import waits" 'troupe import. is running, in the phase "waiting' "$(on s1 troupe reset 2>&1 < /dev/null)"
-check "the agent is prepared" on a1 troupe import --prepare
+ln -s /bin/true "$WORK/a1/bin/tailscale"
+PREPARED=$(on a1 troupe import --prepare 2>&1)
+check_text "the agent is prepared" 'is prepared' "$PREPARED"
+check_text "without the image that has an invalid name" 'image Bad_Name is not copied' "$PREPARED"
+check "but with the others" test -s "$WORK/a1/lib/troupe/images/from-k3s.tar"
+check_text "it keeps the routes of Tailscale" 'routes that Tailscale advertises' "$PREPARED"
+check_text "by a reboot, and names its own unit" 'sudo systemctl disable k3s-node.service; sudo reboot$' "$PREPARED"
+rm "$WORK/a1/bin/tailscale"; mv "$WORK"/a1/bin/{k3s-killall.sh,away}
+check_text "so does a machine without the kill script" 'First type: .*; sudo reboot' "$(on a1 troupe up -d 2>&1)"
+mv "$WORK"/a1/bin/{away,k3s-killall.sh}
 check_text "Troupe does not start beside k3s" 'k3s is enabled at boot' "$(on s1 troupe up -d 2>&1)"
 kube create configmap -n shop late > /dev/null
 await 60 grep -q '"late"' "$WORK/s1/lib/troupe/import/objects.json"
@@ -197,10 +219,11 @@ check "k3s serves the site again, with the newer order" until_true 180 site_show
 
 # ---- the move without a pause ---------------------------------------------------------------------------------------
 begin_import
-check "the agent is prepared again" on a1 troupe import --prepare
+on a1 troupe import --prepare > "$WORK/prepare.out" 2>&1
+check "the agent is prepared again" grep 'is prepared' "$WORK/prepare.out"
 echo '# changed while the import waits' >> "$SERVER/manifests/own.yaml"
 began=$(now_ms)
-for h in a1 s1; do k3s_disable $h; on $h k3s-killall.sh; done
+k3s_type_stop_line a1 "$WORK/prepare.out"; k3s_type_stop_line s1 "$WORK/import.out"
 check_text "the import goes on by itself" '^0$' "$(await 120 import_says 'To go back'; echo $?)"
 check "the agent joins" join_agent
 check "a manifest moves as it was at the end" cmp "$SERVER/manifests/own.yaml" "$WORK/s1/etc/troupe/manifests/own.yaml"
@@ -225,6 +248,7 @@ kube create -f - > /dev/null << END
 END
 FINISH=$(on s1 troupe import --finish --yes 2>&1)
 check_text "the import is finished" 'import is finished' "$FINISH"
+check_text "it says what else the uninstall does" 'deletes the link kubectl' "$FINISH"
 check_text "and names the data that stay behind" 'WARNING on a1: .*/unclaimed' "$FINISH"
 check "the archive of images is deleted" test ! -e "$WORK/a1/lib/troupe/images/from-k3s.tar"
 check_text "an image that no pod has used is kept" unused "$(on a1 troupe image list)"

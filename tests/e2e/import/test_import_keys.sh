@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# `troupe import` keeps the clients of a k3s with a plain CA, as in an old release, or with the user's own root.
+# test_import.sh has a rotated CA.
+#
+#   test_import_keys.sh plain|own
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/k3s.sh
+. "$here/tests/e2e/k3s.sh"
+k3s_new "$1"
+if [ "$1" = plain ]; then k3s_add s1 11 old; else k3s_add s1 11 new; fi
+k3s_start s1 server
+await 60 kube get serviceaccount default || exit 1
+TOKEN=$(kube create token default)
+
+on s1 troupe import > "$WORK/import.out" 2>&1 &
+IMPORT=$!; JOBS+=("$IMPORT")
+await 120 grep 'Now stop k3s' "$WORK/import.out" || exit 1
+k3s_type_stop_line s1 "$WORK/import.out"
+check "the printed line lets the import go on" until_true 120 grep 'To go back' "$WORK/import.out"
+check "the old kubeconfig works" kube get nodes
+check "and an old token" from_lan curl -fsS --cacert "$WORK/tls/server-ca.crt" -H "Authorization: Bearer $TOKEN" "https://$NET.11:6443/api"
+kube get configmap kube-root-ca.crt -o 'jsonpath={.data.ca\.crt}' > "$WORK/tls/pods.crt"
+for ca in root pods; do
+    check "OpenSSL trusts the API with $ca.crt" \
+        on s1 openssl s_client -connect "$NET.11:6443" -verify_return_error -no-CApath -no-CAstore -CAfile "$WORK/tls/$ca.crt" < /dev/null
+done
