@@ -4,12 +4,14 @@
 
 enum { ENDPOINTS_MAX = 2000 }; // more addresses may not fit into one answer
 
-// An ExternalName would be looked up in the internet.
+// An ExternalName would be looked up in the internet. With services=off, the node itself reports
+// that its DNS server is not reachable.
 const char *name_facts_name(arena_t *arena, const wanted_world_t *world,
                             const Core__Service *service) {
     wanted_slices_t slices = wanted_world_slices(world, wanted_key_of(arena, &service->base));
     const char *const *ips;
     size_t endpoints = 0;
+    if (world->settings.service_mode == SERVICE_MODE_OFF) return NULL;
     for (size_t i = 0; i < slices.len; i++) endpoints += slices.at[i]->n_endpoints;
     if (!service->spec || streq(or_empty(service->spec->type), "ExternalName") ||
         (endpoints > ENDPOINTS_MAX && !dns_service_ips(service->spec, &ips)))

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/k3s.sh
 . "$here/tests/e2e/k3s.sh"
-k3s_new
+k3s_new rotated
 k3s_image traefik "$TOOLS/bin/traefik"; k3s_image klipper-helm "$CLIENTS/helm"; k3s_image unused
 k3s_add s1 11 new; k3s_add a1 12 old k3s-node
 SERVER=$WORK/s1/lib/rancher/k3s/server
