@@ -189,6 +189,8 @@ k3s_start() { # HOST ARGUMENT…: those of k3s, which only go into the Node
     on "$h" ln -sf "../${K3S_UNIT[$h]}.service" /etc/systemd/system/multi-user.target.wants
     k3s_program "$h" containerd --config $K3S/agent/containerd.toml
     [ "$h" != s1 ] || k3s_start_server
+    # It first cleans up after the containers that the kill script has ended, and a kubelet does not wait for that.
+    await 120 on "$h" ctr -a /run/k3s/containerd/containerd.sock version || exit 1
     for image in "$WORK"/images/*.tar; do
         [ -e "$WORK/$h/has-images" ] || await 60 on "$h" ctr -a /run/k3s/containerd/containerd.sock -n k8s.io images import "$image" || exit 1
     done

@@ -118,7 +118,7 @@ import_says() { grep -E -- "$1" "$WORK/import.out" || { tail "$WORK/import.out";
 begin_import() {
     on s1 troupe import > "$WORK/import.out" 2>&1 &
     IMPORT=$!; JOBS+=("$IMPORT")
-    await 120 import_says 'Now stop k3s' || exit 1
+    await 240 import_says 'Now stop k3s' || exit 1
 }
 join_agent() {
     # shellcheck disable=SC2046
