@@ -39,7 +39,7 @@ def by_id(**limits: int) -> dict[str, Any]:
 
 
 def schema(items_max: int) -> dict[str, Any]:
-    short = {"type": "string", "maxLength": 9}
+    short: dict[str, Any] = {"type": "string", "maxLength": 9}
     printed = {"type": "object", "x-kubernetes-validations": [{"rule": "false", "messageExpression": text} for text in PRINTED], "properties": {
         "tags": {"type": "array", "x-kubernetes-list-type": "set", "maxItems": 9, "items": short},
         "parts": {"type": "array", "maxItems": 2, "items": by_id(maxItems=9)}, "period": {**short, "format": "duration"}}}
