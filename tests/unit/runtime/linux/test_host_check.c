@@ -20,7 +20,7 @@ static void scene_open(host_scene_t *s) {
                                   .bridge = "cni0",
                                   .data_dir = "/data",
                                   .resolv_conf = "/etc/resolv.conf"},
-                        .facts = {.switches = {{1}, {1}, {1}, {262144}},
+                        .facts = {.switches = {{1}, {1}, {262144}},
                                   .has_cgroup_v2 = true,
                                   .controllers = "cpuset cpu io memory pids",
                                   .routes = s->routes,
