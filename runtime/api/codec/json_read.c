@@ -616,9 +616,11 @@ void *json_read_kind(arena_t *arena, const kind_t *k, const node_t *node, bool s
 void json_read_reset(arena_t *arena, const node_t *node, ProtobufCMessage *obj) {
     const node_t *list = node_get(node_get(node, "metadata"), "managedFields");
     bool has_metadata = obj->descriptor->fields[0].descriptor == &meta__object_meta__descriptor;
-    if (!has_metadata || object_is_custom(obj) || !list || list->type != NODE_LIST || list->first) return;
+    if (!has_metadata || object_is_custom(obj) || !list || list->type != NODE_LIST || list->first)
+        return;
     Meta__ObjectMeta *meta = object_meta(arena, obj);
-    REPEATED_ADD(arena, meta, managedfields, msg_new(arena, &meta__managed_fields_entry__descriptor));
+    REPEATED_ADD(arena, meta, managedfields,
+                 msg_new(arena, &meta__managed_fields_entry__descriptor));
 }
 
 void *json_read_node(arena_t *arena, const ProtobufCMessageDescriptor *type, const node_t *node,
