@@ -5,12 +5,12 @@ import sys
 from pathlib import Path
 
 import cluster
+import custom_schemas
 import drawn
 import events
 import every_field
 import guards
 import rights
-import schemas
 import transports
 import unusual
 import upgrades
@@ -22,7 +22,7 @@ SHOWN_MAX = 40
 FIXED = (("the built-in roles", rights.compare_roles), ("every verb for every user", rights.compare_verbs),
          ("what policies see", guards.compare_policies), ("what webhooks see", webhooks.compare_webhooks),
          ("guards", guards.compare_guards), ("transports", transports.compare_transports), ("watch events", events.compare_events),
-         ("schemas of custom kinds", schemas.compare_schemas),
+         ("schemas of custom kinds", custom_schemas.compare_schemas),
          ("unusual requests", unusual.compare_unusual), ("every field", every_field.compare_fields))
 DRAWN = (("random objects and patches", drawn.compare_objects), ("random applies", drawn.compare_applies),
          ("random delete options", drawn.compare_deletes), ("a custom kind that is upgraded", upgrades.compare_gadgets),

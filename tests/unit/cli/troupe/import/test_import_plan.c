@@ -820,12 +820,12 @@ Test(import_plan, a_load_balancer_of_another_class_leaves_that_of_troupe_on)
 
 Test(import_plan, a_provisioner_of_the_user_keeps_its_classes)
 {
-#define PROVISIONER(container)                                                                    \
-    SERVER("")                                                                                    \
-    VOLUME("/disk/v") WORKLOAD(                                                                   \
-        "Deployment", "name: mine, namespace: a",                                                 \
-        container) "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: bulk}, " \
-                   "provisioner: rancher.io/local-path, parameters: {nodePath: /disk}},"
+#define PROVISIONER(container)                                                     \
+    SERVER("")                                                                     \
+    VOLUME("/disk/v")                                                              \
+    WORKLOAD("Deployment", "name: mine, namespace: a", container)                  \
+    "{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: bulk}, " \
+    "provisioner: rancher.io/local-path, parameters: {nodePath: /disk}},"
     EXPECT(PROVISIONER("image: rancher/local-path-provisioner"), "nodePath",
            "!not deleted with its claim");
     EXPECT(PROVISIONER("image: rancher/local-path-provisioner, args: [--provisioner-name, "
@@ -838,10 +838,11 @@ Test(import_plan, a_provisioner_of_the_user_keeps_its_classes)
 
 Test(import_plan, what_helm_flux_or_argo_cd_owns_is_not_left_out)
 {
-#define MANAGED_DNS(mark)                                                         \
-    SERVER("")                                                                    \
-    SYSTEM_MAP("coredns", "{Corefile: '.:53'}") SELECTING("kube-dns", "kube-dns") \
-        WORKLOAD("Deployment", "name: coredns, namespace: kube-system, " mark, "")
+#define MANAGED_DNS(mark)                       \
+    SERVER("")                                  \
+    SYSTEM_MAP("coredns", "{Corefile: '.:53'}") \
+    SELECTING("kube-dns", "kube-dns")           \
+    WORKLOAD("Deployment", "name: coredns, namespace: kube-system, " mark, "")
     EXPECT(MANAGED_DNS("labels: {a: b}"), "built in", "!\"Corefile\"");
     EXPECT(MANAGED_DNS("annotations: {meta.helm.sh/release-name: dns}"), "!built in",
            "\"Corefile\"", "\"Service\"");

@@ -1,4 +1,4 @@
-"""schemas - formats, defaults, embedded objects and rules in CEL of a custom kind."""
+"""custom_schemas - formats, defaults, embedded objects and rules in CEL of a custom kind."""
 from typing import Any
 
 from answers import Answer
