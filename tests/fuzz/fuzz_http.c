@@ -58,6 +58,7 @@ void tls_attach(tls_link_t *link, const tls_handler_t *handler, void *state) {
     link->state = state;
 }
 
+void tls_cut_at_frames(tls_link_t *link) {}
 tls_subject_t tls_subject(tls_link_t *link, int64_t now_ms) {
     static const char *const none[] = {NULL};
     return (tls_subject_t){"", none};
