@@ -27,7 +27,7 @@ typedef struct {
     const kind_t *kind;
     ProtobufCMessage *obj; // NULL: none came
     int64_t revision;
-    const char *warnings; // of the last answer without an error, a line each
+    const char *warnings; // the last successful answer had these, a line each
     Api__ListReply *list;
 } api_rig_t;
 

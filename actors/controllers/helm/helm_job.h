@@ -28,7 +28,7 @@ typedef struct {
     const char *failed_inputs; // `inputs` of that release (helm_release.h)
     bool was_server_side;      // the last revision was applied on the server's side
     const char *image;
-    const char *const *environment; // of the master, for its proxy; may be NULL
+    const char *const *environment; // the master's variables, which name its proxy; may be NULL
     // Returns a value of a Secret or ConfigMap beside the chart. Its `at` is NULL if there is none.
     // The key "" stands for all values of a ConfigMap.
     bytes_t (*find)(void *arg, bool is_secret, const char *name, const char *key);

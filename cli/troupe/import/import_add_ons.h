@@ -15,7 +15,7 @@ typedef struct {
     const char *kinds, *names, *image, *files;
     import_verdict_t verdict;
     import_add_on_test_t test; // ADD_ON_READ: its source was compared with Troupe's
-    const char *values;        // of Troupe or of its chart, separated by spaces; NULL: none
+    const char *values;        // settings or chart values, separated by spaces; NULL: none
     const char *text;          // NULL: nothing else to say
     const char *variable;      // if its pods have this one, the values are set already
 } import_add_on_t;

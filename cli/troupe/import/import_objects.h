@@ -63,7 +63,8 @@ node_t *import_first_at(const node_t *tree, const char *path); // in a list or a
 const char *import_text_at(const node_t *tree, const char *path);
 const char *import_annotation(const import_object_t *o, const char *key);
 const char *import_label(const import_object_t *o, const char *key);
-const char *import_variable(const node_t *pod_spec, const char *name); // of any container
+// Returns the value of that variable in any container of the pod.
+const char *import_variable(const node_t *pod_spec, const char *name);
 // Returns true if the Service has a selector, and the map has all its labels.
 bool import_service_selects(const import_object_t *service, const node_t *labels);
 // Makes the maps on the way. A NULL value removes the key.

@@ -63,7 +63,7 @@ static const char *keys_of(arena_t *arena, const char *dir, const char *store) {
     return first;
 }
 
-// Each step can be repeated, and the last one takes the former keys' name away.
+// The former keys keep their name until the last step, so an interrupted call finds them again.
 err_t former_keys_bring_back(arena_t *arena, const topology_vars_t *vars, const char *store,
                              why_t *why) {
     const char *dir = keys_folder(arena, vars), *former = keys_of(arena, dir, store);
