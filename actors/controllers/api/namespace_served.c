@@ -2,6 +2,7 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/api/tree/node_map.h"
+#include "runtime/format/percent.h"
 
 enum { HTTP_OK = 200, HTTP_REDIRECTS = 300, HTTP_NOT_FOUND = 404, HTTP_NOT_ALLOWED = 405 };
 enum { CALLS_MAX = 2000 }; // in one pass; the next one finds the other objects
@@ -41,9 +42,7 @@ static bool has_verb(const node_t *resource, const char *verb) {
 
 static const char *escaped(arena_t *arena, const char *text) {
     text_t out = {.arena = arena};
-    for (const char *c = text; *c; c++)
-        text_addf(&out, strchr("abcdefghijklmnopqrstuvwxyz0123456789-.", *c) ? "%c" : "%%%02X",
-                  (unsigned char)*c);
+    percent_encode(&out, text, strlen(text), "-.");
     return text_str(&out);
 }
 
