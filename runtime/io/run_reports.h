@@ -7,6 +7,7 @@
 #define MANIFEST_PROBLEMS_FILE   "manifests-failed" // a line for each problem
 #define CRASH_LOOP_FILE          "process-failing"  // empty; on workers, too
 #define NO_RESTART_FILE          "would-not-start"  // the same; a start would be refused
+#define SETTING_REFUSED_FILE     "setting-refused"  // the same; a shared value would stop it
 #define ADDRESS_AWAITED_FILE     "address-awaited"  // the same; the node uses 127.0.0.1 meanwhile
 #define MASTER_AWAITED_FILE      "master-awaited"   // the same; no API server has answered yet
 

@@ -238,6 +238,10 @@ PROBLEM_ROW(PROCESS_FAILING, "ProcessFailing", WARNING, "node",
             "a process of Troupe has crashed or hung five times, with less than two minutes in "
             "between",
             "`sudo grep error troupe.log` in its data folder says how.")
+PROBLEM_ROW(SETTING_REFUSED, "SettingRefused", WARNING, "node",
+            "it could not start with a new setting of the cluster, so it keeps the former value",
+            "`sudo grep 'not in use' troupe.log` in its data folder says why. Remove that cause, "
+            "or choose another value with `sudo troupe config set`.")
 PROBLEM_ROW(RANGE_OVERLAP, "RangeOverlap", WARNING, "node",
             "the pod or service range overlaps a network of the machine",
             "Move that network, or give a new cluster another range.")

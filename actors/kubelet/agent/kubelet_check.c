@@ -141,6 +141,7 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
         report_finding(me, NO_RESTART_FILE, PROBLEM_WOULD_NOT_START,
                        "it has lost a disk or a file, and would not start again. "
                        "`sudo grep 'would not start' troupe.log` in its data folder says which"),
+        report_finding(me, SETTING_REFUSED_FILE, PROBLEM_SETTING_REFUSED, NULL),
         report_finding(me, CRASH_LOOP_FILE, PROBLEM_PROCESS_FAILING, NULL),
         report_finding(me, ADDRESS_AWAITED_FILE, PROBLEM_ADDRESS_AWAITED, NULL)};
     Node__NetworkCheckReply more = NODE__NETWORK_CHECK_REPLY__INIT;

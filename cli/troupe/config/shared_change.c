@@ -1,16 +1,13 @@
 #include "cli/troupe/config/shared_change.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/check/config_check.h"
+#include "cli/troupe/masters/settings_trial.h"
 #include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/rotate/shared_value.h"
-#include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/str_list.h"
 #include "runtime/crypto/keyring_files.h"
-#include "runtime/link/machine_links.h"
 #include <sys/stat.h>
-
-#define PORT_KEY "apiPort"
 
 static const setting_t *setting_of(arena_t *arena, const char *assignment) {
     const setting_t *s = setting_find(arena_strndup(arena, assignment, strcspn(assignment, "=")));
@@ -91,21 +88,10 @@ static void print_own_values(arena_t *arena, const topology_t *t, const char *co
     }
 }
 
-static const char *port_of(const node_t *values) {
-    const char *port = node_get_str(values, PORT_KEY);
-    return is_empty(port) ? "6443" : port;
-}
-
-// A master whose API takes the port of the links cannot start, and so cannot get a better value.
-static err_t check_port(arena_t *arena, const topology_t *t, const char *port, why_t *why) {
-    const long number = strtol(port, NULL, 10);
-    text_t taken = {.arena = arena};
-    if (!streq(port, port_of(shared_settings_published(arena, &t->vars))))
-        requirements_port_here(&taken, port);
-    if (!taken.len && number != MACHINES_PORT && number != MASTERS_PORT) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "nothing was changed: " PORT_KEY ": Troupe or another program has the port %s",
-                   port);
+static err_t check_port(arena_t *arena, const topology_t *t, const node_t *values, why_t *why) {
+    const char *obstacle =
+        settings_trial_check_port(arena, t, strtoll(shared_settings_port(values), NULL, 10));
+    return obstacle ? why_set(why, ERR_CONFLICT, "nothing was changed: %s", obstacle) : ERR_OK;
 }
 
 static err_t next_values(const shared_value_t *v, const topology_t *t, const char *const *words,
@@ -118,8 +104,8 @@ static err_t next_values(const shared_value_t *v, const topology_t *t, const cha
     // Its own files may be the reason for the command.
     if (!err && !shared_settings_in_use(v->arena, t, &in_use, NULL))
         err = shared_settings_keep_keys(v->arena, in_use, given, false, why);
-    const bool ends_port = str_list_has(words, len, PORT_KEY "=");
-    if (!err) err = check_port(v->arena, t, port_of(ends_port ? NULL : given), why);
+    const bool ends_port = str_list_has(words, len, SHARED_SETTINGS_PORT "=");
+    if (!err) err = check_port(v->arena, t, ends_port ? NULL : given, why);
     if (!err) err = read_decided(v->arena, t, ret, why);
     const bool is_serving = !len && !shared_settings_are_outdated(t);
     if (!err) err = shared_settings_keep_keys(v->arena, *ret, given, is_serving, why);

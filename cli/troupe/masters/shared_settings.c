@@ -12,7 +12,7 @@
 #include <sys/file.h>
 
 static const char *folder_of(arena_t *arena, const topology_vars_t *vars) {
-    return arena_printf(arena, "%s/" SETTINGS_SHARED_FOLDER, vars->data);
+    return settings_shared_folder(arena, vars_settings(vars));
 }
 
 static const char *path_of(arena_t *arena, const topology_vars_t *vars, const char *name) {
@@ -124,6 +124,21 @@ bool shared_settings_are_new(const topology_vars_t *vars) {
     const char *stored = read_text(&arena, path_of(&arena, vars, SETTINGS_SHARED_FILE));
     const char *json = merge_value(&arena, vars, stored);
     return *json && !streq(json, stored);
+}
+
+bool shared_settings_read_change(arena_t *arena, const topology_vars_t *vars, node_t **ret_former,
+                                 node_t **ret_wanted) {
+    const char *path = path_of(arena, vars, SETTINGS_SHARED_FILE);
+    const char *stored = fs_is_missing(path) ? "{}" : read_text(arena, path);
+    const char *json = merge_value(arena, vars, stored);
+    return *json && !streq(json, stored) &&
+           !node_parse_json(arena, stored, strlen(stored), SIZE_MAX, ret_former, NULL) &&
+           !node_parse_json(arena, json, strlen(json), SIZE_MAX, ret_wanted, NULL);
+}
+
+const char *shared_settings_port(const node_t *values) {
+    const char *port = node_get_str(values, SHARED_SETTINGS_PORT);
+    return is_empty(port) ? "6443" : port;
 }
 
 err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *next, bool is_serving,
@@ -241,7 +256,15 @@ static const char *hash_of(arena_t *arena, const node_t *value) {
     return csi_hash(arena, text_str(&json));
 }
 
-// Two processes may start at once, so each one changes the files under a lock on their folder.
+int shared_settings_lock(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *folder = folder_of(&arena, vars);
+    (void)!fs_make_dirs(folder, 0700, NULL);
+    const int fd = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd >= 0) (void)flock(fd, LOCK_EX);
+    return fd;
+}
+
 void shared_settings_publish(const topology_t *t, const topology_process_t *process) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *folder = folder_of(&arena, &t->vars);
@@ -249,9 +272,7 @@ void shared_settings_publish(const topology_t *t, const topology_process_t *proc
     why_t why;
     if (!has_role(process, "apiserver") && !has_role(process, "gateway")) return;
     if (fs_is_missing(folder) && !next_in_use(&arena, t, process)->first) return;
-    (void)!fs_make_dirs(folder, 0700, NULL);
-    CLEANUP(close_fdp) int lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (lock >= 0) (void)flock(lock, LOCK_EX);
+    CLEANUP(close_fdp) int lock = shared_settings_lock(&t->vars);
     const node_t *values = next_in_use(&arena, t, process);
     for (const node_t *n = values->first; n; n = n->next)
         text_addf(&hashes, " %s=%.16s", n->key, hash_of(&arena, n));

@@ -9,13 +9,14 @@
 // a file has the file's text. A master that joins gets `in-use.json` of the master that answers,
 // and keeps the keys of it that the cluster has not decided. So a master's own key never becomes
 // the cluster's by itself. API servers compare `in-use.hashes`, which has " KEY=HASH" for each
-// setting.
+// setting. A master tries new values before it takes them (settings_trial.h).
 #pragma once
 #include "cli/troupe/topology/topology.h"
 #include "runtime/api/tree/node.h"
 
 #define SHARED_SETTINGS_VALUE "settings"       // its name in the keyring
 #define SHARED_SETTINGS_KEYS  "encryptionKeys" // this one is never ended
+#define SHARED_SETTINGS_PORT  "apiPort"
 
 // Returns the values with which this topology's API server starts, as a map in that form.
 err_t shared_settings_in_use(arena_t *arena, const topology_t *t, node_t **ret,
@@ -33,10 +34,17 @@ err_t shared_settings_keep_keys(arena_t *arena, const node_t *former, node_t *ne
                                 why_t *why) MUST_USE;
 // Returns true if the keyring's value changes cluster.json.
 bool shared_settings_are_new(const topology_vars_t *vars);
+// Returns the same, with the values before and after. A damaged cluster.json gives false.
+bool shared_settings_read_change(arena_t *arena, const topology_vars_t *vars, node_t **ret_former,
+                                 node_t **ret_wanted);
+const char *shared_settings_port(const node_t *values); // with its default
 // Returns the values with which the processes have started, or NULL.
 node_t *shared_settings_published(arena_t *arena, const topology_vars_t *vars);
 // Returns true if a start would use other values than those that are published.
 bool shared_settings_are_outdated(const topology_t *t);
+// Waits for the lock of the folder, since two processes may start at once. Closing the returned
+// descriptor ends it. Returns -1 if the folder cannot be made.
+int shared_settings_lock(const topology_vars_t *vars) MUST_USE;
 // Writes the settings of this process into the two files about what is in use. Each process calls
 // it at its start, when it reads them. One that cannot be read is null, and no master can join
 // then. A failure is logged.

@@ -105,8 +105,13 @@ err_t settings_load(arena_t *arena, settings_input_t input, settings_t *ret, why
     return err ? err : rewrite_forms(arena, "flags", ret->in_flags, why);
 }
 
+const char *settings_shared_folder(arena_t *arena, settings_input_t input) {
+    return arena_printf(arena, "%s/%s", input.data,
+                        input.shared_folder ? input.shared_folder : SETTINGS_SHARED_FOLDER);
+}
+
 const char *settings_shared_file(arena_t *arena, settings_input_t input) {
-    return arena_printf(arena, "%s/" SETTINGS_SHARED_FOLDER "/" SETTINGS_SHARED_FILE, input.data);
+    return arena_printf(arena, "%s/" SETTINGS_SHARED_FILE, settings_shared_folder(arena, input));
 }
 
 err_t settings_refuse_shared(const char *file, err_t err, why_t *why) {
@@ -134,8 +139,8 @@ err_t settings_load_shared(settings_t *settings, settings_input_t input, why_t *
     for (const setting_t *s = setting_table; s->key; s++) {
         const node_t *value = s->traits & SETTING_SHARED ? node_get(all, s->key) : NULL;
         if (value && s->traits & SETTING_PATH)
-            value = node_str(arena, arena_printf(arena, "%s/" SETTINGS_SHARED_FOLDER "/%s",
-                                                 input.data, s->key));
+            value = node_str(arena, arena_printf(arena, "%s/%s",
+                                                 settings_shared_folder(arena, input), s->key));
         if (value) node_put(arena, settings->in_shared, s->key, node_dup(arena, value));
     }
     if (node_get(settings->in_shared, "auditPolicy"))

@@ -14,6 +14,7 @@
 typedef struct {
     const char *config, *data;    // folders
     const option_values_t *flags; // of this command line
+    const char *shared_folder;    // in the data folder; NULL: SETTINGS_SHARED_FOLDER
 } settings_input_t;
 
 // The place that sets a value. `node` is NULL if there is none.
@@ -35,6 +36,7 @@ typedef struct {
 err_t settings_load(arena_t *arena, settings_input_t input, settings_t *ret, why_t *why) MUST_USE;
 // Adds the cluster's values. A key that names a file gets the path of its copy.
 err_t settings_load_shared(settings_t *settings, settings_input_t input, why_t *why) MUST_USE;
+const char *settings_shared_folder(arena_t *arena, settings_input_t input);
 const char *settings_shared_file(arena_t *arena, settings_input_t input);
 // Returns `err`, with the next steps for such a file that cannot be parsed.
 err_t settings_refuse_shared(const char *file, err_t err, why_t *why) MUST_USE;

@@ -6,7 +6,7 @@
 #include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/check/former_k3s.h"
-#include "cli/troupe/masters/shared_settings.h"
+#include "cli/troupe/masters/settings_trial.h"
 #include "cli/troupe/record/data_choice.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/supervisor/child_status.h"
@@ -435,6 +435,14 @@ static err_t check_node(const cluster_options_t *o, arena_t *arena, why_t *why) 
     return needs_name ? data_record_check_node(&o->vars, why) : ERR_OK;
 }
 
+// The parent reports the values that are left out.
+static err_t take_shared_settings(const cluster_options_t *o, arena_t *arena, why_t *why) {
+    topology_t topology;
+    const char *refusal;
+    if (topology_load(arena, o->topology, &o->vars, &topology, NULL)) return ERR_OK;
+    return settings_trial_take(arena, &topology, &refusal, why);
+}
+
 static err_t check_files(const cluster_options_t *o, arena_t *arena, why_t *why) {
     const char *written = arena_printf(arena, "%s/topology.yaml:", o->vars.config);
     err_t e =
@@ -477,7 +485,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = check_record(o, &arena, why);
     if (!e && lacked_disk) e = refuse_new_disk(&named, why);
     if (!e) e = check_node(o, &arena, why);
-    if (!e) e = shared_settings_sync(&o->vars, why);
+    if (!e) e = take_shared_settings(o, &arena, why);
     if (!e) e = check_files(o, &arena, why);
     const char *notice = e || o->status_fd ? NULL : data_choice_notice(&arena, &o->vars);
     if (notice) e = data_place_check(&o->vars, why);

@@ -1,6 +1,7 @@
 #include "cli/troupe/supervisor/machine_watch.h"
 #include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/closed_master.h"
+#include "cli/troupe/masters/settings_trial.h"
 #include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/supervisor/confinement.h"
@@ -12,6 +13,7 @@
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
@@ -52,7 +54,7 @@ struct machine_watch {
     int64_t place_ms;               // when the place of the volumes is recorded again
     int64_t start_check_ms;         // when the files that a start needs are checked again
     int64_t settings_ms;            // when the processes restart for new settings; 0: never
-    bool would_not_start;
+    bool would_not_start, refuses_settings;
     int64_t clock_offset_ms;       // wall clock minus monotonic clock, at the last look
     int64_t keyring_changed_ns;    // of its file; 0: there is none
     int64_t last_start_changed_ns; // the same
@@ -182,19 +184,35 @@ static int64_t own_turn_ms(const topology_t *t) {
     return wait_ms;
 }
 
+static void report_refusal(machine_watch_t *w, const char *refusal) {
+    if (refusal && !w->refuses_settings)
+        log_warn("troupe", "a new setting of the cluster is not in use: %s", refusal);
+    w->refuses_settings = refusal;
+    run_reports_set(w->topology->vars.run, SETTING_REFUSED_FILE, refusal);
+}
+
+static const char *stored_settings(arena_t *arena, const topology_t *t) {
+    text_t json = {.arena = arena};
+    const char *path = settings_shared_file(arena, vars_settings(&t->vars));
+    return fs_read(path, KEYRING_FILE_MAX_BYTES, &json, NULL) ? "" : text_str(&json);
+}
+
 // Only a new value of the cluster causes a restart. This master's own files count from its next
-// one.
+// one. A value that is left out is tried again each minute.
 static bool has_new_settings(machine_watch_t *w, bool has_rotated, int64_t now_ms) {
     const topology_t *t = w->topology;
-    why_t why;
-    if (has_rotated && !w->settings_ms && shared_settings_are_new(&t->vars))
+    if (has_rotated &&
+        (w->refuses_settings || (!w->settings_ms && shared_settings_are_new(&t->vars))))
         w->settings_ms = now_ms + own_turn_ms(t);
     if (!w->settings_ms || now_ms < w->settings_ms) return false;
-    w->settings_ms = 0;
-    if (!shared_settings_sync(&t->vars, &why)) return shared_settings_are_outdated(t);
-    log_warn("troupe", "the cluster's new settings are not in use: %s", why.text);
-    w->settings_ms = now_ms + CLOCK_CHECK_MS;
-    return false;
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *before = stored_settings(&arena, t), *refusal;
+    why_t why;
+    if (settings_trial_take(&arena, t, &refusal, &why)) refusal = why.text;
+    report_refusal(w, refusal);
+    w->settings_ms = refusal ? now_ms + CLOCK_CHECK_MS : 0;
+    if (refusal && streq(before, stored_settings(&arena, t))) return false;
+    return shared_settings_are_outdated(t);
 }
 
 static bool is_closed(const machine_watch_t *w) {
@@ -364,6 +382,7 @@ machine_watch_t *machine_watch_new(topology_t *topology, const char **topology_f
     (void)has_new_settings(w, true, clock_monotonic_ms()); // the start may have mended the keyring
     (void)has_new_disk(w);
     run_reports_set(topology->vars.run, NO_RESTART_FILE, false);
+    report_refusal(w, NULL);
     update_files(w);
     CLEANUP(arena_done) arena_t arena = {0};
     (void)has_file_changed(last_start_file(&arena, topology->vars.data), &w->last_start_changed_ns);

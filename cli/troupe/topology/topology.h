@@ -36,10 +36,14 @@ typedef struct {
     bool node_ip_is_of_file;  // given by config.yaml: it follows that file
     option_values_t flags;    // settings on the command line (settings.h)
     const char *node_home;    // to which a detected address returns (node_home_print), or NULL
+    const char *shared_folder; // as in settings_input_t
 } topology_vars_t;
 
 static inline settings_input_t vars_settings(const topology_vars_t *vars) {
-    return (settings_input_t){.config = vars->config, .data = vars->data, .flags = &vars->flags};
+    return (settings_input_t){.config = vars->config,
+                              .data = vars->data,
+                              .flags = &vars->flags,
+                              .shared_folder = vars->shared_folder};
 }
 
 typedef struct {

@@ -83,6 +83,23 @@ check_text "the name of a lost key is not used again" 'need the key "key0"' "$(t
 check "a damaged copy is written again before a process restarts" until_true 60 eval 'all_answer 200 third && all_read late'
 rm "$WORK/m2/data/settings/cluster.json"; kill_actors m2
 check "so is a lost one" until_true 60 eval 'all_answer 200 third && all_read late'
+
+# ---- a value with which one master cannot start -------------------------------------------------------------------
+on m2 python3 -c 'import os, socket, sys, time
+s = socket.create_server(("", 7443))
+open(sys.argv[1], "w").close()
+while os.path.exists(sys.argv[1]): time.sleep(0.2)' "$WORK/port-taken" &
+refuses() { t m1 status | grep 'm2.*could not start with a new setting'; }
+await 30 test -e "$WORK/port-taken"
+check "a port that only m2 has in use is set" until_true 30 t m1 config set apiPort=7443 certSANs=third.example
+check "m2 takes the other key, and serves on" until_true 60 has_name m2 third.example
+check "status says so" until_true 60 refuses
+check "m2 also starts again" eval 'restart m2 && until_true 60 has_name m2 third.example'
+check "and can take the value back" until_true 60 t m2 config set apiPort=
+check "all serve at the former port" until_true 60 all_answer 200 third
+check "the report ends" until_true 60 eval 'agree && ! refuses'
+rm "$WORK/port-taken"
+
 down_m2() { troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; }
 echo '{kind: Gateway, address: 0.0.0.0}' > "$WORK/m2/config/gateway.yaml"; restart m2 > /dev/null; down_m2; mv "$WORK/m2/config/gateway.yaml" "$WORK"
 check_text "the cluster's values do not hide a lost file" 'gateway.yaml had the option' "$(t m2 up -d)"

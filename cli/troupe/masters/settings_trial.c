@@ -1,0 +1,69 @@
+#include "cli/troupe/masters/settings_trial.h"
+#include "actors/gateway/gateway_actor.h"
+#include "actors/kubelet/kubelet.h"
+#include "cli/troupe/check/config_check.h"
+#include "cli/troupe/masters/settings_choice.h"
+#include "cli/troupe/masters/shared_settings.h"
+#include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/topology/role.h"
+#include "runtime/base/fs.h"
+#include "runtime/io/tree_remove.h"
+#include "runtime/link/machine_links.h"
+
+#define TRIAL_FOLDER SETTINGS_SHARED_FOLDER "/trial"
+
+typedef struct {
+    arena_t *arena;
+    topology_t topology; // reads the trial's folder
+    err_t err;
+    why_t *why;
+} settings_trial_t;
+
+// Before a start, Troupe's other ports are still free.
+const char *settings_trial_check_port(arena_t *arena, const topology_t *t, int64_t port) {
+    topology_vars_t running = t->vars;
+    running.shared_folder = NULL;
+    const kubelet_args_t *node = role_first_args("kubelet", t, arena);
+    const char *in_use = shared_settings_port(shared_settings_published(arena, &running));
+    const char *text = arena_printf(arena, "%lld", (long long)port);
+    text_t taken = {.arena = arena};
+    if (!streq(text, in_use)) requirements_port_here(&taken, text);
+    if (!taken.len && port != MACHINES_PORT && port != MASTERS_PORT &&
+        !(node && port == kubelet_args_filled(arena, node, t->vars.node).port))
+        return NULL;
+    return arena_printf(arena, SHARED_SETTINGS_PORT ": Troupe or another program has the port %s",
+                        text);
+}
+
+static const char *find_obstacles(void *arg, const node_t *values) {
+    settings_trial_t *trial = arg;
+    const topology_t *t = &trial->topology;
+    text_t json = {.arena = trial->arena};
+    node_write_json(values, &json);
+    if (!trial->err) trial->err = shared_settings_store(&t->vars, text_str(&json), trial->why);
+    config_findings_t found = config_check(trial->arena, t);
+    const gateway_args_t *api = role_first_args("gateway", t, trial->arena);
+    if (api && api->port)
+        text_add(&found.errors, or_empty(settings_trial_check_port(trial->arena, t, api->port)));
+    (void)!tree_remove(arena_printf(trial->arena, "%s/" TRIAL_FOLDER, t->vars.data),
+                       TREE_MOUNTS_STAY, NULL);
+    return text_str(&found.errors);
+}
+
+err_t settings_trial_take(arena_t *arena, const topology_t *t, const char **ret_refusal,
+                          why_t *why) {
+    settings_trial_t trial = {.arena = arena, .topology = *t, .why = why};
+    text_t json = {.arena = arena};
+    node_t *former, *wanted;
+    *ret_refusal = NULL;
+    if (!shared_settings_are_new(&t->vars)) return shared_settings_sync(&t->vars, why);
+    CLEANUP(close_fdp) int lock = shared_settings_lock(&t->vars);
+    if (!shared_settings_read_change(arena, &t->vars, &former, &wanted))
+        return shared_settings_sync(&t->vars, why);
+    trial.topology.vars.shared_folder = TRIAL_FOLDER;
+    const settings_choice_t choice = settings_choose(arena, former, wanted, find_obstacles, &trial);
+    if (trial.err) return trial.err;
+    *ret_refusal = choice.refusal;
+    node_write_json(choice.values, &json);
+    return shared_settings_store(&t->vars, text_str(&json), why);
+}

@@ -1,0 +1,11 @@
+// settings_trial - puts the cluster's new values through the checks of a start, before this master
+// takes them (settings_choice.h). The checks read them from DATA/settings/trial.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+// Writes those of the keyring's values into cluster.json with which `t` can start. *ret_refusal
+// says why others are left out, or is NULL. In the arena.
+err_t settings_trial_take(arena_t *arena, const topology_t *t, const char **ret_refusal,
+                          why_t *why) MUST_USE;
+// Returns why the API of `t` cannot move to this port, or NULL. In the arena.
+const char *settings_trial_check_port(arena_t *arena, const topology_t *t, int64_t port);
