@@ -274,8 +274,8 @@ err_t sized_volume_put(const Node__HostStep *step, pid_t mounts_of, why_t *why) 
     if (lacks_data && step->must_exist && access(order, F_OK))
         return why_set(why, ERR_NOT_FOUND,
                        "the volume's file %s is missing or empty; restore it. To start without its "
-                       "data, type on the node: sudo install -D /dev/null %s",
-                       v.image, order);
+                       "data, type on the node: sudo troupe accept loss %s",
+                       v.image, v.image);
     err_t err = fs_make_dirs(v.mount, 0700, why);
     int lock CLEANUP(close_fdp) = -1;
     if (!err) err = lock_folder(v.folder, &lock, why);

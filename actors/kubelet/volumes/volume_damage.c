@@ -78,9 +78,10 @@ void sweep_report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume)
             "the folder %s of claim %s/%s is missing. Put it back while its pods are stopped, or "
             "fetch its backup with "
             "`troupe restore --volumes`. If a restore has undone its `troupe volume move`, repeat "
-            "that move instead. To go on without its data, type on that node: sudo mkdir -m 777 -p "
-            "%s",
-            folder, volume->namespace_, volume->claim, folder);
+            "that move instead. To go on without its data, type on that node: sudo troupe accept "
+            "loss %s%s",
+            folder, volume->namespace_, volume->claim, folder,
+            volume->is_sized ? "/" VOLUME_IMAGE : "");
     sweep_note_failure(s, &why);
 }
 
@@ -129,7 +130,7 @@ static void report_if_without_data(volume_sweep_t *s, const Node__LocalVolume *v
     why_set(&why, ERR_NOT_FOUND,
             "the folder %s/data of claim %s/%s is missing. Put it back while its pods are stopped. "
             "To go on without its data, "
-            "type on that node: sudo mkdir -m 777 %s/data",
+            "type on that node: sudo troupe accept loss %s/data",
             mount, volume->namespace_, volume->claim, mount);
     sweep_note_failure(s, &why);
 }
@@ -147,8 +148,8 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
                 "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing or empty. Copy the data "
                 "out of a pod that still runs: they end with its mount. Or put the file back, and "
                 "start its pods anew. To go on "
-                "without them, delete its pods, and type on that node: sudo touch "
-                "%s/%s/" VOLUME_START_EMPTY,
+                "without them, delete its pods, and type on that node: sudo troupe accept loss "
+                "%s/%s/" VOLUME_IMAGE,
                 s->all.root, volume->folder, volume->namespace_, volume->claim, s->all.root,
                 volume->folder);
         sweep_note_failure(s, &why);

@@ -1,7 +1,9 @@
 #include "cli/troupe/accept/accept_loss.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/kubelet/volumes/volume_use.h"
 #include "actors/machines/key_files.h"
 #include "actors/machines/machine_files.h"
 #include "actors/store/disk_actor.h"
@@ -22,6 +24,7 @@
 #include "store/offline.h"
 #include <errno.h>
 #include <fnmatch.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 typedef struct {
@@ -103,6 +106,36 @@ static err_t lose_damaged_store(const accepted_loss_t *l, why_t *why) {
     return err;
 }
 
+// ---- the data of a volume -----------------------------------------------------------------------
+static err_t make_folder_for_pods(const char *path, why_t *why) {
+    if (mkdir(path, 0700) || chmod(path, 0777)) return why_errno(why, errno, "make %s", path);
+    fs_sync_parent(path);
+    return ERR_OK;
+}
+
+// The path is the volume's folder, the file of a sized volume, or the folder in that file.
+static err_t lose_volume_data(const accepted_loss_t *l, why_t *why) {
+    const char *root = arena_printf(l->arena, "%s/" VOLUMES_FOLDER, l->vars->data);
+    const char *above = arena_strndup(l->arena, l->path, (size_t)(strrchr(l->path, '/') - l->path));
+    struct stat st;
+    const bool is_missing = lstat(l->path, &st) && errno == ENOENT;
+    const bool is_image = is_at(l, root, "/pvc-*/" VOLUME_IMAGE) &&
+                          !volume_folders_is_plain(above) &&
+                          (is_missing || (!stat(l->path, &st) && !st.st_size));
+    const bool is_folder =
+        is_missing && (is_at(l, root, "/pvc-*") ||
+                       (is_at(l, root, "/pvc-*/" SIZED_VOLUME_MOUNT "/data") && mounts_has(above)));
+    if (!is_image && !is_folder) return ERR_NOT_FOUND;
+    if (volume_folders_check_disk(root, why)) return ERR_IO;
+    err_t err = fs_make_dirs(root, 0700, why);
+    if (!err && is_image && fs_is_missing(above)) err = make_folder_for_pods(above, why);
+    if (!err && is_image)
+        err = fs_replace(arena_printf(l->arena, "%s/" VOLUME_START_EMPTY, above), "", 0, 0600, why);
+    if (!err && is_folder) err = make_folder_for_pods(l->path, why);
+    if (!err) puts("The next pod of this volume starts without its former data.");
+    return err;
+}
+
 // ---- files that Troupe makes anew ---------------------------------------------------------------
 static err_t set_aside(const accepted_loss_t *l, const char *path, why_t *why) {
     const char *kept = arena_printf(l->arena, "%s.given-up-%lld", path, (long long)clock_wall_ms());
@@ -119,7 +152,7 @@ static bool is_in_store(const accepted_loss_t *l, const char *name) {
 static err_t lose_database(const accepted_loss_t *l, why_t *why) {
     static const char *const parts[] = {"db", "db.new", "db.damaged"};
     CLEANUP(close_fdp) int lock = -1;
-    if (!is_in_store(l, "/db")) return ERR_NOT_FOUND;
+    if (!is_in_store(l, "/db") || !damage_read(l->store, NULL)) return ERR_NOT_FOUND;
     err_t err = accept_lock_stopped(l->arena, l->vars, &lock, why);
     if (!err && !offline_log_is_whole(l->store))
         err = why_set(why, ERR_CONFLICT,
@@ -199,7 +232,7 @@ static err_t lose_file(const accepted_loss_t *l, why_t *why) {
 err_t accept_loss(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
     static loss_fn *const kinds[] = {lose_disk,          lose_data_folder, lose_manifests,
                                      lose_damaged_store, lose_database,    lose_lineage,
-                                     lose_file};
+                                     lose_volume_data,   lose_file};
     const accepted_loss_t l = {.arena = arena,
                                .vars = vars,
                                .path = record_plain_path(arena, path),

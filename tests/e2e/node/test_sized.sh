@@ -86,7 +86,7 @@ rm "$image"; touch "$image"; user_of four data
 check "nor is an empty file formatted" until_true 60 has_event four 'FailedMount.*disk.img is missing or empty'
 status_says() { touch "$WORK/w1/run/volumes/changed"; cluster m1 status | grep -E -- "$1"; }
 check "the master names it" until_true 60 status_says 'disk.img of claim default/data is missing or empty'
-eval "$(status_says start-empty | sed 's/.* sudo //')"
+read -ra advice < <(status_says 'disk.img of claim default/data' | accept_words); troupe w1 "${advice[@]}" --data "$WORK/w1/data"
 check "the advised command gives a new volume" is_ready four
 check "and holds only once" test ! -e "${image%/*}/start-empty"
 check_empty "which is mounted in place of the old one" ctl exec four -- ls /v
