@@ -271,6 +271,10 @@ static void on_count(actor_t *me, const message_t *msg, const void *body) {
                                   .n_cgroups = wanted->n_cgroups,
                                   .cgroups = ARENA_ARRAY(arena, Node__CgroupCounts *,
                                                          wanted->n_cgroups + 1)};
+    if (wanted->n_cgroups && streq(wanted->cgroups[0]->path, "/")) {
+        reply.pids_max = host_pids_max();
+        reply.pids_used = host_pids_used();
+    }
     for (size_t i = 0; i < wanted->n_cgroups; i++)
         reply.cgroups[i] = cgroup_counts(arena, HOST_CGROUPS, wanted->cgroups[i]->path,
                                          wanted->cgroups[i]->has_network);

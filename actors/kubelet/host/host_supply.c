@@ -12,14 +12,16 @@
 
 static int64_t lower_limit(int64_t a, int64_t b) { return !a || (b && b < a) ? b : a; }
 
-static int64_t kernel_pid_capacity(void) {
+int64_t host_pids_used(void) { return fs_number_after("/proc/loadavg", "/"); }
+
+int64_t host_pids_max(void) {
     return lower_limit(fs_number_after("/proc/sys/kernel/pid_max", ""),
                        fs_number_after("/proc/sys/kernel/threads-max", ""));
 }
 
 int64_t host_pid_capacity(const char *cgroup_root) {
     const char *hierarchy = host_has_cgroup_v2() ? HOST_CGROUPS : HOST_CGROUPS "/pids";
-    int64_t capacity = kernel_pid_capacity();
+    int64_t capacity = host_pids_max();
     for (size_t len = 0; len <= strlen(cgroup_root); len++) {
         if (cgroup_root[len] && cgroup_root[len] != '/') continue;
         CLEANUP(free_charp)
@@ -72,7 +74,7 @@ Node__HostSupplyReply *host_supply(const kubelet_args_t *args, arena_t *arena) {
     set(reply, SIGNAL_PODS_MEMORY, pods->memory_limit - cgroup_working_set(pods),
         pods->memory_limit);
     read_disks(args, arena, reply);
-    int64_t pids = kernel_pid_capacity() - fs_number_after("/proc/loadavg", "/");
+    int64_t pids = host_pids_max() - host_pids_used();
     if (pods->threads_max && pods->threads_max - pods->threads < pids)
         pids = pods->threads_max - pods->threads;
     set(reply, SIGNAL_PIDS, pids, host_pid_capacity(args->cgroup_root));

@@ -13,3 +13,6 @@ void host_throttle_pods(const kubelet_args_t *args, arena_t *arena);
 void host_throttle_new_classes(const kubelet_args_t *args, arena_t *arena);
 // Returns how many threads the kernel and the cgroups above the pods allow; 0: not known.
 int64_t host_pid_capacity(const char *cgroup_root);
+// Both count threads, too, and ignore limits of cgroups.
+int64_t host_pids_max(void);
+int64_t host_pids_used(void);

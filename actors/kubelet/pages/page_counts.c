@@ -3,6 +3,7 @@
 //     ListPodSandbox ─► ListContainers ─► HostCount ─► stats/node_pages.h
 #include "actors/kubelet/pages/pages.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/stats/cgroup_counts.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/repeated.h"
@@ -175,6 +176,12 @@ void page_on_sandboxes(actor_t *me, kubelet_page_t *p, const Cri__ListPodSandbox
 
 void page_on_containers(actor_t *me, kubelet_page_t *p, const Cri__ListContainersResponse *list) {
     vec_push(&p->parts, ((node_part_t){PART_MACHINE, "/", "", "", "", "", "", ""}));
+    if (p->def->count == page_summary) {
+        const kubelet_t *self = actor_state(me);
+        vec_push(&p->parts, ((node_part_t){.kind = PART_ALL_PODS,
+                                           .cgroup = all_pods_cgroup(&self->args, &p->arena)}));
+        vec_push(&p->parts, ((node_part_t){.kind = PART_TROUPE, .cgroup = CGROUP_OF_TROUPE}));
+    }
     for (size_t i = 0; i < p->sandboxes->n_items; i++)
         add_pod_parts(actor_state(me), p, p->sandboxes->items[i], list);
     page_count_claims(me, p);
@@ -216,7 +223,10 @@ void page_on_counts(actor_t *me, kubelet_page_t *p, const Node__HostCountReply *
                                   .parts_len = p->parts.len,
                                   .claims = p->claims.at,
                                   .claims_len = p->claims.len,
-                                  .disks = *disks};
+                                  .disks = *disks,
+                                  .pids_max = reply->pids_max,
+                                  .pids_used = reply->pids_used,
+                                  .runs_containerd = is_empty(self->args.socket)};
     text_t body = TEXT_HEAP;
     if (p->def->write) p->def->write(me, &body);
     p->def->count(&counts, &body);

@@ -124,6 +124,7 @@ static void read_stalls(const cgroup_reader_t *r) {
         Node__StallCounts *one =
             MSG_NEW(r->arena, Node__StallCounts, node__stall_counts__descriptor);
         one->resource = resources[i];
+        one->text = text;
         one->some_ns = stall_ns(text, "some ");
         one->full_ns = stall_ns(text, "full ");
         REPEATED_ADD(r->arena, r->out, stalls, one);
@@ -261,11 +262,21 @@ int64_t cgroup_working_set(const Node__CgroupCounts *c) {
                                                      : 0;
 }
 
+// The lines of /proc/self/cgroup are "ID:CONTROLLERS:PATH".
+static const char *own_cgroup(arena_t *arena, bool is_v2) {
+    const char *text = arena_printf(arena, "\n%s", read_path(arena, "/proc/self/cgroup"));
+    const char *start = is_v2 ? "\n0::" : ":memory:", *at = strstr(text, start);
+    if (!at) return "/";
+    at += strlen(start);
+    return arena_strndup(arena, at, strcspn(at, "\n"));
+}
+
 Node__CgroupCounts *cgroup_counts(arena_t *arena, const char *root, const char *path,
                                   bool has_network) {
     Node__CgroupCounts *out = MSG_NEW(arena, Node__CgroupCounts, node__cgroup_counts__descriptor);
-    const cgroup_reader_t r = {arena, root, path, out};
     bool is_v2 = access(arena_printf(arena, "%s/cgroup.controllers", root), F_OK) == 0;
+    if (streq(path, CGROUP_OF_TROUPE)) path = own_cgroup(arena, is_v2);
+    const cgroup_reader_t r = {arena, root, path, out};
     const char *controller = is_v2 ? "" : "memory";
     const char *processes = read_file(&r, controller, "cgroup.procs");
     out->processes = count_lines(processes);
@@ -277,6 +288,11 @@ Node__CgroupCounts *cgroup_counts(arena_t *arena, const char *root, const char *
     else
         read_v1(&r);
     if (streq(path, "/")) read_machine(&r);
+    struct stat unwritten; // the folder's own time changes with its children
+    if (!stat(arena_printf(arena, "%s/%s%s/cgroup.%s", root, controller, path,
+                           is_v2 ? "controllers" : "clone_children"),
+              &unwritten))
+        out->created_ms = unwritten.st_mtime * 1000LL;
     if (!has_network) return out;
     int64_t pid = number_in(processes);
     const char *of = streq(path, "/") ? "self" : arena_printf(arena, "%lld", (long long)pid);

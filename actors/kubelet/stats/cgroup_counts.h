@@ -4,6 +4,8 @@
 #include "runtime/base/arena.h"
 #include "troupe/node.pb-c.h"
 
+#define CGROUP_OF_TROUPE "/.self" // as a path: the cgroup of the process that reads
+
 // `root`: where the hierarchies are mounted. `path` is that of the cgroup below it: "/" is the
 // whole machine. All files are read anew. The result lives in the arena.
 Node__CgroupCounts *cgroup_counts(arena_t *arena, const char *root, const char *path,

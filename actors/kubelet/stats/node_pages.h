@@ -8,7 +8,14 @@
 #include "runtime/base/text.h"
 #include "troupe/node.pb-c.h"
 
-typedef enum { PART_MACHINE, PART_POD, PART_SANDBOX, PART_CONTAINER } node_part_kind_t;
+typedef enum {
+    PART_MACHINE,
+    PART_POD,
+    PART_SANDBOX,
+    PART_CONTAINER,
+    PART_ALL_PODS, // only the summary has this and the next, before the pods
+    PART_TROUPE,
+} node_part_kind_t;
 
 // A cgroup of the node. Texts that do not apply are "".
 typedef struct {
@@ -58,7 +65,9 @@ typedef struct {
     size_t parts_len;
     const node_claim_t *claims;
     size_t claims_len;
-    node_disks_t disks; // only for the summary
+    node_disks_t disks; // this and the next are only for the summary
+    int64_t pids_max, pids_used;
+    bool runs_containerd; // it is in Troupe's cgroup
 } node_counts_t;
 
 void page_claims(const node_counts_t *counts, text_t *out); // kubelet_volume_stats_*

@@ -23,22 +23,59 @@ static void open_part(text_t *out, const char *name, int64_t now_ms) {
     add_time(out, "time", now_ms);
 }
 
+// Adds a line "some avg10=0.00 avg60=0.00 avg300=0.00 total=123" of the kernel as a map.
+static void add_stall_line(text_t *out, const char *text, const char *name) {
+    static const char *const keys[] = {"avg10", "avg60", "avg300", "total"};
+    const char *at = strstr(text, name);
+    json_addf(out, ",'%s':{", name);
+    for (size_t i = 0; i < LENGTH_OF(keys); i++) {
+        at = at ? strchr(at + 1, '=') : NULL;
+        const size_t len = at ? strspn(at + 1, "0123456789.") : 0;
+        text_addf(out, "%s\"%s\":%.*s", i ? "," : "", keys[i], len ? (int)len : 1,
+                  len ? at + 1 : "0");
+    }
+    text_addc(out, '}');
+}
+
+static void add_stalls(text_t *out, const Node__StallCounts *stalls) {
+    if (!stalls) return;
+    json_addf(out, ",'psi':{");
+    add_stall_line(out, or_empty(stalls->text), "full");
+    add_stall_line(out, or_empty(stalls->text), "some");
+    text_addc(out, '}');
+}
+
+static const Node__StallCounts *stalls_of(const Node__CgroupCounts *use, const char *resource) {
+    for (size_t i = 0; i < use->n_stalls; i++)
+        if (streq(use->stalls[i]->resource, resource)) return use->stalls[i];
+    return NULL;
+}
+
 static void add_use(const node_counts_t *c, const node_part_t *part, text_t *out) {
     const Node__CgroupCounts *use = part->use;
     int64_t set = cgroup_working_set(use);
     open_part(out, "cpu", c->now_ms);
     if (part->has_rate) add_number(out, "usageNanoCores", part->nano_cores);
     add_number(out, "usageCoreNanoSeconds", use->cpu_ns);
+    add_stalls(out, stalls_of(use, "cpu"));
     text_addc(out, '}');
     open_part(out, "memory", c->now_ms);
-    const int64_t limit = part->kind == PART_MACHINE ? c->facts->memory_bytes : use->memory_limit;
+    const bool has_all =
+        part->kind == PART_MACHINE || (part->kind == PART_ALL_PODS && !use->memory_limit);
+    const int64_t limit = has_all ? c->facts->memory_bytes : use->memory_limit;
     if (limit) add_number(out, "availableBytes", limit > set ? limit - set : 0);
     add_number(out, "usageBytes", use->memory_usage);
     add_number(out, "workingSetBytes", set);
     add_number(out, "rssBytes", use->memory_rss);
     add_number(out, "pageFaults", use->page_faults);
     add_number(out, "majorPageFaults", use->major_page_faults);
+    add_stalls(out, stalls_of(use, "memory"));
     text_addc(out, '}');
+    if (stalls_of(use, "io")) {
+        open_part(out, "io", c->now_ms);
+        add_stalls(out, stalls_of(use, "io"));
+        text_addc(out, '}');
+    }
     open_part(out, "swap", c->now_ms);
     add_number(out, "swapUsageBytes", use->memory_swap);
     text_addc(out, '}');
@@ -133,15 +170,42 @@ static void add_network(const node_counts_t *c, const Node__CgroupCounts *use, t
     text_add(out, "]}");
 }
 
+static void add_system_container(const node_counts_t *c, const node_part_t *part, const char *name,
+                                 text_t *out) {
+    json_addf(out, ",{'name':'%s'", name);
+    add_time(out, "startTime", part->use->created_ms);
+    add_use(c, part, out);
+    text_addc(out, '}');
+}
+
+static void add_system_containers(const node_counts_t *c, text_t *out) {
+    json_addf(out, ",'systemContainers':[");
+    for (const node_part_t *part = c->parts; part < c->parts + c->parts_len; part++) {
+        if (!part->use) continue;
+        if (part->kind == PART_ALL_PODS) add_system_container(c, part, "pods", out);
+        if (part->kind == PART_TROUPE) add_system_container(c, part, "kubelet", out);
+        if (part->kind == PART_TROUPE && c->runs_containerd)
+            add_system_container(c, part, "runtime", out);
+    }
+    text_addc(out, ']');
+}
+
 static void add_node(const node_counts_t *c, const node_part_t *machine, text_t *out) {
     add_string(out, "nodeName", c->node);
-    if (machine->started_ms) add_time(out, "startTime", machine->started_ms);
+    if (machine->use && machine->use->created_ms)
+        add_time(out, "startTime", machine->use->created_ms);
     if (machine->use) add_use(c, machine, out);
     add_network(c, machine->use, out);
     open_part(out, "fs", c->now_ms);
     const Node__VolumeCounts disk = data_disk(c);
     end_with_whole_disk(out, &disk);
     add_runtime(&c->disks, out);
+    add_system_containers(c, out);
+    if (!c->pids_max) return;
+    open_part(out, "rlimit", c->now_ms);
+    add_number(out, "maxpid", c->pids_max);
+    add_number(out, "curproc", c->pids_used);
+    text_addc(out, '}');
 }
 
 static void add_volumes(const node_counts_t *c, const char *uid, text_t *out) {
@@ -207,7 +271,9 @@ void page_summary(const node_counts_t *c, text_t *out) {
     json_addf(out, "{'node':{");
     if (c->parts_len) add_node(c, &c->parts[0], out);
     json_addf(out, "},'pods':[");
-    for (size_t i = 1; i < c->parts_len;) {
+    size_t first = 0;
+    while (first < c->parts_len && c->parts[first].kind != PART_POD) first++;
+    for (size_t i = first; i < c->parts_len;) {
         json_addf(out, ",{");
         i += add_pod(c, i, out);
         text_addc(out, '}');

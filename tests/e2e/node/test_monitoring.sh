@@ -114,6 +114,11 @@ has_disks() {
         $c.logs.usedBytes > 0 and $c.rootfs.capacityBytes > 0 and .["ephemeral-storage"].usedBytes >= $scratch + $c.logs.usedBytes)'
 }
 check "and what images, pods and containers use of the disk" until_true 40 has_disks
+has_system() {
+    as_admin fetch "$W1/stats/summary" | jq -e '.node | .rlimit.maxpid > .rlimit.curproc and .rlimit.curproc > 0 and (.startTime | length > 0) and
+        ([.systemContainers[] | select(.memory.workingSetBytes > 0).name] == ["pods", "kubelet", "runtime"])'
+}
+check "and the system's containers and processes" has_system
 as_admin fetch "$API"/api/v1/{namespaces/default/pods,namespaces/default/pods/none,invented,namespaces/default/pods/web/invented} > /dev/null
 fetch "$API/api/v1/secrets" > /dev/null
 page=$(as_admin fetch "$API/metrics")

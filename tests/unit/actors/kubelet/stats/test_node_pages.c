@@ -174,3 +174,22 @@ Test(node_pages, a_claim_of_two_pods_has_one_sample_and_stalls_have_their_famili
     text_done(&page);
     ASSERT_NO_LEAKS();
 }
+
+Test(node_pages, the_summary_has_pressure_as_the_kernel_reports_it)
+{
+    counted_node_t s;
+    set_stage(&s);
+    Node__StallCounts io = {.resource = "io",
+                            .text = "some avg10=1.50 avg60=0.25 avg300=0.00 total=12\n"},
+                      *stalls = &io;
+    s.container.stalls = &stalls;
+    s.container.n_stalls = 1;
+    text_t page = TEXT_HEAP;
+    page_summary(&s.counts, &page);
+    static const char *const lines[] = {
+        "\"psi\":{\"full\":{\"avg10\":0,\"avg60\":0,\"avg300\":0,\"total\":0},"
+        "\"some\":{\"avg10\":1.50,\"avg60\":0.25,\"avg300\":0.00,\"total\":12}}}"};
+    expect_lines(&page, lines, LENGTH_OF(lines));
+    text_done(&page);
+    ASSERT_NO_LEAKS();
+}
