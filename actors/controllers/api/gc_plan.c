@@ -36,7 +36,8 @@ const kind_t *gc_owner_kind(const gc_graph_t *g, const Meta__OwnerReference *ref
     const scheme_t *scheme = g->scheme ? g->scheme : &scheme_compiled;
     const char *version = or_empty(ref->apiversion);
     const kind_t *any = scheme_by_reference(scheme, version, or_empty(ref->kind));
-    return any ? scheme_by_api_version(scheme, version, any->name) : NULL;
+    if (!any || strcasecmp(any->name, or_empty(ref->kind)) != 0) return NULL;
+    return scheme_by_api_version(scheme, version, any->name);
 }
 
 static bool has_custom_owner(const gc_graph_t *g, const gc_node_t *n) {
@@ -166,6 +167,7 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
         return;
     }
     n->kind = kind;
+    n->was_seen = true;
     map_done(&n->absent_at); // a restore can bring it back
     n->absent_at = (map_t){0};
     n->record = record_ref(is);
@@ -219,6 +221,9 @@ static owner_state_t state_of(const planning_t *p, const gc_node_t *n,
     // that is in no namespace.
     if (!kind || (kind->namespaced && !*n->record->namespace_)) return OWNER_UNRESOLVED;
     const gc_node_t *owner = map_get(&p->g->nodes, or_empty(ref->uid));
+    // Earlier releases kept the dependents of a kind in lower case, so they may be in use.
+    if (!streq(kind->name, or_empty(ref->kind)) && !(owner && owner->was_seen))
+        return OWNER_UNRESOLVED;
     bool is_here = owner && owner->record &&
                    (!kind->namespaced || streq(owner->record->namespace_, n->record->namespace_));
     if (is_here && CANARY(GC_TAKES_LIVING) && owner->record->revision > n->record->revision)

@@ -106,6 +106,12 @@ void served_pass_answer(served_pass_t *pass, const char *namespace_name, size_t 
     if (node_parse_json(&scratch, or_empty((const char *)body.at), body.len, CODEC_NODES_MAX, &root,
                         NULL))
         return served_pass_fail(pass, at, "the server's answer is not JSON");
+    // Go writes an empty list as null.
+    const char *key = call.step == SERVED_DISCOVER ? "resources" : "items";
+    const node_t *list = node_get(root, key);
+    if (!list || (list->type != NODE_LIST && list->type != NODE_NULL))
+        return served_pass_fail(pass, at,
+                                arena_printf(&scratch, "the answer has no list `%s`", key));
     if (call.step == SERVED_DISCOVER)
         add_lists(pass, namespace_name, call, root);
     else

@@ -346,11 +346,14 @@ Test(gc_plan, obeying_converges)
 Test(canary, asserts_are_alive, .signal = SIGABRT)
 { gc_plan(NULL, NULL, NULL, NULL); }
 
-Test(gc_plan, a_kind_in_lower_case_is_resolved_and_an_unknown_version_is_not)
+Test(gc_plan, a_kind_in_lower_case_counts_only_for_an_owner_that_was_seen)
 {
     world_t w = {0};
     put(&w, "p1", OWNED_BY(0, "rs1") "metadata.ownerReferences[0].kind=replicaset");
     put(&w, "p2", OWNED_BY(0, "rs1") "metadata.ownerReferences[0].apiVersion=apps/v9");
+    EXPECT(&w, "p1", "nothing to do\n");
+    put(&w, "rs1", "");
+    gone(&w, "rs1");
     EXPECT(&w, "p1", "look for replicaset rs1\n");
     EXPECT(&w, "p2", "nothing to do\n");
     end_world(&w);

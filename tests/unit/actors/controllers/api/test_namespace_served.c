@@ -50,6 +50,7 @@ Test(namespace_served, a_server_that_fails_holds_the_namespace)
         int code;
         const char *body, *failure;
     } rows[] = {{404, "{}", "a.test: the server answered 404"},
+                {200, "{\"kind\":\"Status\"}", "a.test: the answer has no list `resources`"},
                 {200, "<html>", "a.test: the server's answer is not JSON"}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         served_pass_t pass = {0};
