@@ -161,11 +161,35 @@ typedef struct {
     candidate_t *active; // pods that count
     size_t active_len;
     int32_t terminating;
+    size_t refused_len;      // its pods that a node has refused for what they ask of it
+    int64_t last_refused_ms; // the creation of the latest one
 } planning_t;
 
 static void add_action(planning_t *p, replicaset_action_kind_t kind, const Core__Pod *pod,
                        Core__Pod *made) {
     p->plan->actions[p->plan->actions_len++] = (replicaset_action_t){kind, pod, made};
+}
+
+// The scheduler does not know these reasons, so the next pod is likely to be refused, too.
+static bool is_refused_for_spec(const Core__Pod *pod) {
+    const char *reason = pod_has_ended(pod) ? or_empty(pod->status->reason) : "";
+    return streq(reason, "SysctlForbidden") || streq(reason, "AppArmor") ||
+           streq(reason, "PodOSNotSupported");
+}
+
+static void count_refused(planning_t *p, const Core__Pod *pod) {
+    const int64_t created_ms = time_wall_ms(pod->metadata->creationtimestamp);
+    p->refused_len++;
+    if (created_ms > p->last_refused_ms) p->last_refused_ms = created_ms;
+}
+
+// The back-off doubles with each refused pod, up to a minute. It ignores a time in the future.
+static int64_t back_off_left_ms(const planning_t *p) {
+    enum { FIRST_MS = 250, DOUBLINGS_MAX = 8 };
+    const int64_t waited_ms = p->view->now_wall_ms - p->last_refused_ms;
+    if (!p->refused_len || waited_ms < 0) return 0;
+    return ((int64_t)FIRST_MS << (p->refused_len < DOUBLINGS_MAX ? p->refused_len : DOUBLINGS_MAX)) -
+           waited_ms;
 }
 
 static void claim(planning_t *p, const Core__Pod *pod, bool is_own) {
@@ -174,6 +198,7 @@ static void claim(planning_t *p, const Core__Pod *pod, bool is_own) {
     if (claim == CLAIM_RELEASE) add_action(p, REPLICASET_RELEASE, pod, NULL);
     bool is_active = !object_meta_read(&pod->base)->deletiontimestamp && !pod_has_ended(pod);
     p->terminating += claim == CLAIM_OWN && !is_active && !pod_has_ended(pod);
+    if (claim == CLAIM_OWN && is_refused_for_spec(pod)) count_refused(p, pod);
     if (!is_active || (claim != CLAIM_OWN && claim != CLAIM_ADOPT)) return;
     if (claim == CLAIM_ADOPT) add_action(p, REPLICASET_ADOPT, pod, NULL);
     p->active[p->active_len++] = candidate_of(pod, set->spec->template_);
@@ -197,7 +222,10 @@ static Core__Pod *make_pod(const planning_t *p, const char *name) {
 static void make_up_difference(planning_t *p) {
     const replicaset_view_t *view = p->view;
     size_t wanted = view->set->spec->replicas > 0 ? (size_t)view->set->spec->replicas : 0;
-    if (p->active_len < wanted) {
+    const int64_t wait_ms = back_off_left_ms(p);
+    if (p->active_len < wanted && wait_ms > 0) {
+        if (wait_ms < p->plan->again_in_ms) p->plan->again_in_ms = wait_ms;
+    } else if (p->active_len < wanted) {
         size_t missing = wanted - p->active_len, kept = 0;
         p->plan->cut = missing > view->create_max;
         uint64_t seed = view->seed;

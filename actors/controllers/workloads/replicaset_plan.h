@@ -47,7 +47,7 @@ typedef struct {
     size_t actions_len;
     bool cut;                       // more is to be done than a plan may
     Apps__ReplicaSetStatus *status; // NULL: as it should be
-    int64_t again_in_ms;            // a ready pod becomes available then; INT64_MAX: never
+    int64_t again_in_ms;            // a pod becomes available or may be made then; INT64_MAX: never
 } replicaset_plan_t;
 
 void replicaset_plan(const replicaset_view_t *view, arena_t *arena, replicaset_plan_t *ret_plan);

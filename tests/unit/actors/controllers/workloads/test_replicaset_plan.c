@@ -336,3 +336,19 @@ Test(replicaset_plan, obeying_converges)
 
 Test(canary, asserts_are_alive, .signal = SIGABRT)
 { replicaset_plan(&(replicaset_view_t){0}, NULL, NULL); }
+
+Test(replicaset_plan, pods_that_a_node_refuses_for_their_spec_cause_a_back_off)
+{
+#define REFUSED(reason) \
+    OWNED MATCHING "metadata.creationTimestamp=999; status.phase=Failed; status.reason=" reason
+    world_t *w = new_world(1, "");
+    for (int i = 0; i < 20; i++) pod(w, arena_printf(&w->arena, "e%d", i), REFUSED("Evicted"));
+    cr_expect(has_prefix(plan(w), "create "));
+    for (int i = 0; i < 20; i++)
+        pod(w, arena_printf(&w->arena, "s%d", i), REFUSED("SysctlForbidden"));
+    cr_expect(!has_prefix(plan(w), "create ") && strstr(plan(w), "again in 63000 ms"));
+    w->view.now_wall_ms += 63000;
+    cr_expect(has_prefix(plan(w), "create "));
+    end_world(w);
+    ASSERT_NO_LEAKS();
+}
