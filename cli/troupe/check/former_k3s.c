@@ -6,6 +6,7 @@
 #include <glob.h>
 #include <libgen.h>
 #include <limits.h>
+#include <net/if.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -65,6 +66,10 @@ const char *former_k3s_stop_line(arena_t *arena, const char *k3s_data) {
     return arena_printf(arena, DISABLE_USUAL "; %s", kill_command(arena, k3s_data));
 }
 
+const char *former_k3s_reboot_line(arena_t *arena, const char *k3s_data) {
+    return DISABLE_USUAL "; sudo reboot";
+}
+
 const char *former_k3s_prepare_line(arena_t *arena, const char *k3s_data) {
     return arena_printf(arena, "sudo troupe import --prepare%s",
                         folder_words(arena, " --k3s-data ", k3s_data));
@@ -101,14 +106,22 @@ static bool has_program(arena_t *arena, const char *name) {
     return path || !fs_is_missing(arena_printf(arena, "/usr/local/bin/%s", name));
 }
 
+static const char *find_reason_to_reboot(arena_t *arena) {
+    if (!has_program(arena, "k3s-killall.sh"))
+        return "This machine has no k3s-killall.sh, so a reboot ends its pods.\n";
+    if (has_program(arena, "tailscale"))
+        return "k3s-killall.sh would withdraw the routes that Tailscale advertises here, which may "
+               "be your way in. A reboot keeps them.\n";
+    if (if_nametoindex("cilium_host"))
+        return "With Cilium, k3s-killall.sh can cut this machine off the network.\n";
+    if (!fs_is_missing("/run/k3s/cri-dockerd"))
+        return "k3s-killall.sh leaves the containers of Docker running.\n";
+    return "";
+}
+
 const char *former_k3s_own_stop_line(arena_t *arena, const char *k3s_data,
                                      const char **ret_reason) {
-    *ret_reason = !has_program(arena, "k3s-killall.sh")
-                      ? "This machine has no k3s-killall.sh, so a reboot ends its pods.\n"
-                  : has_program(arena, "tailscale")
-                      ? "k3s-killall.sh would withdraw the routes that Tailscale advertises here, "
-                        "which may be your way in. A reboot keeps them.\n"
-                      : "";
+    *ret_reason = find_reason_to_reboot(arena);
     return arena_printf(arena, "%s; %s", disable_command(arena),
                         **ret_reason ? "sudo reboot" : kill_command(arena, k3s_data));
 }

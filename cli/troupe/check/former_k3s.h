@@ -22,6 +22,7 @@ const char *former_k3s_data_in_use(arena_t *arena);
 const char *former_k3s_find_data(arena_t *arena, const char *data);
 // Return the command lines for a machine with this data folder of k3s.
 const char *former_k3s_stop_line(arena_t *arena, const char *k3s_data);
+const char *former_k3s_reboot_line(arena_t *arena, const char *k3s_data);
 const char *former_k3s_prepare_line(arena_t *arena, const char *k3s_data);
 // Returns the line that stops k3s on this machine, from its unit and its programs. If that reboots,
 // `*ret_reason` is a sentence that says why, else "".

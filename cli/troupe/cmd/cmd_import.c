@@ -161,7 +161,9 @@ static err_t check_start(arena_t *arena, const import_args_t *a, const import_pl
     if (!err && plan->k3s.data && !a->ops.dry_run)
         err = pki_open(data_path(arena, a, "pki"), &ca, why);
     pki_close(&ca);
-    return err ? why_wrap(why, err, "Troupe would not start, so leave the cluster running")
+    return err ? why_wrap(why, err,
+                          "Troupe would not start, so leave the cluster running. A key in "
+                          "config.yaml wins over an option of k3s")
                : ERR_OK;
 }
 
@@ -206,7 +208,9 @@ static void announce_stop(const import_args_t *a, const source_api_t *api,
     if (plan->k3s.data) {
         const char *reason, *own = former_k3s_own_stop_line(arena, plan->k3s.data, &reason);
         import_plan_print_stop(plan, &steps);
-        if (!streq(own, former_k3s_stop_line(arena, plan->k3s.data)))
+        if (plan->needs_reboots)
+            own = arena_printf(arena, "%.*s; sudo reboot", (int)strcspn(own, ";"), own);
+        if (!strstr(text_str(&steps), own))
             text_addf(&steps, "\n%sOn this machine instead:\n\n    %s\n", reason, own);
     } else {
         text_add(&steps, "Now stop the old cluster: its pods on all machines, and then its API.\n");

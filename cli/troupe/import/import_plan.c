@@ -131,6 +131,17 @@ static node_t *with_local_class(arena_t *arena, node_t *objects) {
     return objects;
 }
 
+static bool needs_reboots(const import_objects_t *all) {
+    for (const import_object_t *o = all->at; o < all->at + all->len; o++) {
+        if (import_object_is(o, "DaemonSet") && streq(o->name, "cilium")) return true;
+        if (import_object_is(o, "Node") &&
+            (streq(or_empty(import_k3s_argument(all->arena, o, "docker")), "true") ||
+             import_k3s_argument(all->arena, o, "container-runtime-endpoint")))
+            return true;
+    }
+    return false;
+}
+
 void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t *vars,
                       node_t *export) {
     const char *issuer = import_text_at(export, "issuer");
@@ -143,6 +154,7 @@ void import_plan_init(import_plan_t *plan, arena_t *arena, const topology_vars_t
     import_objects_t *all = &plan->all;
     all->own_node = import_nodes_find_own(all);
     find_k3s(plan);
+    plan->needs_reboots = needs_reboots(all);
     plan->own = settings_of(plan, all->own_node, issuer);
     plan->cluster = import_cluster_settings(all);
     for (const import_object_t *o = all->at; all->own_node && o < all->at + all->len; o++)
@@ -203,16 +215,19 @@ static void add_lines_of_others(const import_plan_t *plan,
 void import_plan_print_stop(const import_plan_t *plan, text_t *out) {
     arena_t *arena = plan->all.arena;
     const char *prepare = former_k3s_prepare_line(arena, plan->k3s.data);
-    const char *stop = former_k3s_stop_line(arena, plan->k3s.data);
+    const char *(*stop_line)(arena_t *, const char *) =
+        plan->needs_reboots ? former_k3s_reboot_line : former_k3s_stop_line;
+    const char *stop = stop_line(arena, plan->k3s.data);
     if (plan->other_nodes.len) {
         text_addf(out, "On each other machine, install Troupe and type:\n\n    %s\n", prepare);
         add_lines_of_others(plan, former_k3s_prepare_line, prepare, out);
         text_add(out, "\nIf that machine will join with --data, add the same option.\n");
     }
     text_addf(out, "Now stop k3s on all machines, this one last:\n\n    %s\n", stop);
-    add_lines_of_others(plan, former_k3s_stop_line, stop, out);
+    add_lines_of_others(plan, stop_line, stop, out);
     if (plan->other_nodes.len)
-        text_add(out, "\nWhere --prepare has printed another line, type that one.\n");
+        text_addf(out, "\nWhere --prepare has printed another line, type that one%s.\n",
+                  plan->needs_reboots ? ", but end it with the reboot" : "");
 }
 
 void import_plan_done(import_plan_t *plan) {

@@ -16,6 +16,7 @@ typedef struct {
     text_t others;         // for each other machine a line with its flags
     VEC(const char *) other_addresses;
     VEC(import_machine_t) other_nodes;
+    bool needs_reboots; // k3s-killall.sh is not enough, or does harm
     int64_t revision, read_wall_ms;
 } import_plan_t;
 

@@ -245,6 +245,7 @@ static const struct {
 } renamed[] = {{"=audit-policy-file", "auditPolicy"},
                {"=audit-log-path", "auditLog"},
                {"=audit-log-maxbackup", "auditLogFiles"},
+               {"=audit-log-maxsize", "auditLogSize"},
                {"=service-node-port-range", "nodePortRange"},
                {"=token-auth-file", "tokenFile"},
                {"=default-unreachable-toleration-seconds", "defaultTolerationSeconds"},
@@ -289,6 +290,16 @@ static const struct {
     {"etcd-snapshot-schedule-cron", IMPORT_LOST, "set backupInterval and backupHour"},
     {"default-local-storage-path", IMPORT_LOST,
      "new volumes go to the folder volumes of Troupe's data folder; mount the disk there"}};
+
+// These values have a special meaning in Kubernetes or k3s, and another one or none in Troupe.
+static const struct {
+    const char *key, *values;
+    const char *own_value; // NULL: the option is lost
+} special_values[] = {{"auditLogFiles", "0", "10000"},
+                      {"auditLogSize", "0", NULL},
+                      {"auditLog", "-", NULL},
+                      {"backupKeep", "0 -*", "10000"},
+                      {"finishedPodsMax", "-*", "0"}};
 
 typedef struct {
     import_objects_t *all;
@@ -335,7 +346,10 @@ static bool set_schedule(const settings_builder_t *b, const char *cron) {
 // Returns false if the option does not become a setting as it is, or not at all.
 static bool set_converted(const settings_builder_t *b, const char *option, const char *value) {
     arena_t *arena = b->all->arena;
-    if (streq(option, "etcd-snapshot-schedule-cron")) return set_schedule(b, value);
+    if (streq(option, "etcd-snapshot-schedule-cron"))
+        return streq(or_empty(import_k3s_argument(arena, b->node, "etcd-disable-snapshots")),
+                     "true") ||
+               set_schedule(b, value);
     if (streq(option, "etcd-disable-snapshots")) {
         set(b, "backupInterval", "0s");
     } else if (streq(option, "node-external-ip")) {
@@ -345,14 +359,24 @@ static bool set_converted(const settings_builder_t *b, const char *option, const
         char *lower = arena_strdup(arena, value);
         for (char *c = lower; *c; c++) *c = (char)tolower((unsigned char)*c);
         set(b, "certSANs", lower);
-    } else if (streq(option, "bind-address") && !import_node_is_master(b->node)) {
-        set(b, "kubeletBindAddress", value);
+    } else if (streq(option, "bind-address")) {
+        if (import_node_is_master(b->node)) set(b, "apiBindAddress", value);
+        if (!node_get(b->settings, "kubeletBindAddress")) set(b, "kubeletBindAddress", value);
     } else {
         // k3s has its own port before that of the API server, so these two values close nothing.
         return streq(option, "kube-apiserver-arg=bind-address") &&
                import_name_is(value, "127.0.0.1 0.0.0.0");
     }
     return true;
+}
+
+// Returns the value as Troupe writes it, or NULL. An empty one turns a default off in Kubernetes.
+static const char *own_value(arena_t *arena, const char *key, const char *value) {
+    for (size_t i = 0; i < LENGTH_OF(special_values); i++)
+        if (streq(key, special_values[i].key) && import_name_is(value, special_values[i].values))
+            return special_values[i].own_value;
+    if (!*value) return NULL;
+    return streq(key, "auditLogSize") ? arena_printf(arena, "%sMi", value) : value;
 }
 
 // Values are never printed, since they may be secret.
@@ -378,8 +402,10 @@ static void add_argument(const settings_builder_t *b, const char *name, const ch
         if (is_one_of(option, explained[i].names))
             return import_note_about(b->all, subject, explained[i].verdict, "%s",
                                      explained[i].text);
-    if (key) return set(b, key, value);
-    import_note_about(b->all, subject, IMPORT_LOST, "Troupe has no such option");
+    if (!key) return import_note_about(b->all, subject, IMPORT_LOST, "Troupe has no such option");
+    if (own_value(arena, key, value)) return set(b, key, own_value(arena, key, value));
+    import_note_about(b->all, subject, IMPORT_LOST,
+                      "Troupe lacks this value; see `troupe config explain %s`", key);
 }
 
 static void add_arguments(const settings_builder_t *b) {
@@ -412,6 +438,17 @@ static void add_status(const settings_builder_t *b) {
             set(b, "nodeIPv6", import_text_at(n, "address"));
 }
 
+// Flannel records the address at which other nodes reach this one, whichever option has chosen it.
+static void check_tunnel_address(const settings_builder_t *b) {
+    const char *address = import_annotation(b->node, "flannel.alpha.coreos.com/public-ip");
+    if (*address && !streq(address, import_node_address(b->node)))
+        import_note_about(b->all, b->subject, IMPORT_LOST,
+                          "pods' traffic to this node goes to %s, perhaps through a VPN. Troupe "
+                          "sends it to %s. Set podNetwork=wireguard, and annotate the Node with "
+                          "its troupe.io/wireguard-address",
+                          address, import_node_address(b->node));
+}
+
 node_t *import_machine_settings(import_objects_t *all, const import_object_t *node,
                                 const char *issuer) {
     arena_t *arena = all->arena;
@@ -422,6 +459,7 @@ node_t *import_machine_settings(import_objects_t *all, const import_object_t *no
                                   .settings = node_new(arena, NODE_MAP)};
     add_arguments(&b);
     if (node) add_status(&b);
+    if (node) check_tunnel_address(&b);
     // k3s allows these to all pods, because its load balancer needs them.
     if (import_node_is_of_k3s(node) && !is_disabled(arena, node, "servicelb") &&
         !node_get(b.settings, "allowedUnsafeSysctls"))

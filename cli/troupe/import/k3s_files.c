@@ -6,6 +6,7 @@
 #include "cli/troupe/manifests/manifest_folder.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/ca_chain.h"
+#include "runtime/crypto/key_copies.h"
 #include "runtime/format/base64.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/linux/program.h"
@@ -239,7 +240,11 @@ static err_t read_keys(const k3s_files_t *k3s, k3s_keys_t *ret, why_t *why) {
 
 err_t k3s_files_check_keys(const k3s_files_t *k3s, why_t *why) {
     k3s_keys_t keys;
-    return read_keys(k3s, &keys, why);
+    const err_t err = read_keys(k3s, &keys, why);
+    if (err || key_copy_is_sound(KEY_PART_CA, (key_copy_t){.secret = keys.ca_key, .cert = keys.ca}))
+        return err;
+    return why_set(why, ERR_INVALID, "%s is not the key of the first certificate in server-ca.crt",
+                   own_path(k3s, "server/tls/server-ca.key"));
 }
 
 void k3s_files_check(const k3s_files_t *k3s, import_objects_t *all) {

@@ -12,6 +12,9 @@ if [ "$1" = plain ]; then k3s_add s1 11 old; else k3s_add s1 11 new; fi
 k3s_start s1 server
 await 60 kube get serviceaccount default || exit 1
 TOKEN=$(kube create token default)
+on s1 sh -c "cd $K3S/server/tls; mv server-ca.key right.key; cp client-ca.key server-ca.key"
+check_text "a key that is not the CA's is refused" 'is not the key of' "$(on s1 troupe import --dry-run 2>&1)"
+on s1 mv "$K3S"/server/tls/{right,server-ca}.key
 
 on s1 troupe import > "$WORK/import.out" 2>&1 &
 IMPORT=$!; JOBS+=("$IMPORT")

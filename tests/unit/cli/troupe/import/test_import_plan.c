@@ -689,7 +689,8 @@ Test(import_plan, what_the_network_needs_before_the_stop_is_named)
     EXPECT(SERVER(", \"--flannel-backend\", \"wireguard-native\""), "needs the program wg");
     EXPECT(SERVER(
                "") "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: cilium, namespace: a}}",
-           "reboot instead", "!program wg");
+           "reboot instead", "!program wg", "k3s-agent; sudo reboot\n", "! k3s-killall.sh\n");
+    EXPECT(SERVER(", \"--docker\""), "k3s-agent; sudo reboot\n", "! k3s-killall.sh\n");
 }
 
 Test(import_plan, a_cron_job_keeps_the_time_zone_of_the_server)
@@ -765,6 +766,29 @@ Test(import_plan, an_option_with_a_key_is_carried)
     EXPECT(SERVER("") "{apiVersion: v1, kind: Node, metadata: {name: a1}, status: {capacity: "
                       "{pods: '250'}}}",
            "on a1: --max-pods=250");
+}
+
+Test(import_plan, a_special_value_keeps_its_meaning_or_is_lost)
+{
+    EXPECT(SERVER(OPTION("kube-apiserver-arg", "audit-log-maxbackup=0") OPTION(
+               "kube-apiserver-arg", "audit-log-maxsize=20") OPTION("etcd-snapshot-retention", "0")
+                      OPTION("kube-controller-manager-arg", "terminated-pod-gc-threshold=-1")),
+           "auditLogFiles=10000", "auditLogSize=20Mi", "backupKeep=10000", "finishedPodsMax=0",
+           "Lost: 0");
+    EXPECT(SERVER(OPTION("kubelet-arg", "eviction-hard=")
+                      OPTION("kube-apiserver-arg", "audit-log-path=-")),
+           "explain evictionHard", "explain auditLog", "Lost: 2");
+    EXPECT(SERVER(", \"--etcd-disable-snapshots\"" OPTION("etcd-snapshot-schedule-cron",
+                                                          "0 */6 * * *")),
+           "backupInterval=0s");
+    EXPECT(SERVER(OPTION("bind-address", "192.0.2.1")), "apiBindAddress=192.0.2.1",
+           "kubeletBindAddress=192.0.2.1");
+}
+
+Test(import_plan, a_tunnel_at_another_address_is_lost)
+{
+    EXPECT(SERVER("") WORKER("a1", "flannel.alpha.coreos.com/public-ip: 100.64.0.11"),
+           "LOST      k3s on a1: pods' traffic to this node goes to 100.64.0.11");
 }
 
 Test(import_plan, an_option_is_lost_unless_it_is_known_to_be_harmless)
