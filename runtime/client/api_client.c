@@ -149,10 +149,11 @@ static void add_server(void *arg, const char *address, const char *process) {
     vec_push(&known->servers, arena_strdup(actor_arena(known->me), address));
 }
 
-void api_tell_alive(actor_t *me, uint64_t *turn) {
+void api_tell_alive(actor_t *me, uint64_t *turn, int64_t lone_timeout_ms) {
     Api__NodeAlive alive = {.base.descriptor = &api__node_alive__descriptor,
                             .node = actor_name(me),
-                            .incarnation = actor_incarnation(me)};
+                            .incarnation = actor_incarnation(me),
+                            .lone_timeout_ms = lone_timeout_ms};
     servers_t known = {.me = me};
     actor_each_known(me, API_SERVER, add_server, &known);
     size_t len = known.servers.len;

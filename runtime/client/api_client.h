@@ -71,7 +71,7 @@ uint64_t api_delete_at(actor_t *me, Api__Resource resource, const api_delete_opt
 uint64_t api_current_revision(actor_t *me, uint64_t tag); // -> Api__CurrentRevisionReply
 // A kubelet's sign of life, to one of the API servers that this process knows, each in turn: they
 // tell each other, and a node that one of them cannot hear is not missed. `turn` is the caller's.
-void api_tell_alive(actor_t *me, uint64_t *turn);
+void api_tell_alive(actor_t *me, uint64_t *turn, int64_t lone_timeout_ms);
 // To every API server that this process knows.
 void api_tell_all(actor_t *me, const ProtobufCMessage *body);
 

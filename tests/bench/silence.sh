@@ -61,7 +61,7 @@ for h in "${HOSTS[@]}"; do
 done
 touch "$WORK/began"
 wait_s "$seconds"
-report single 10 12
+report single 10 15
 for h in "${HOSTS[@]:1}"; do report "$h" 30; done
 note "files that changed:"
 (cd "$WORK" && find ./*/data -xdev -type f -newer began | sed 's/^../#   /')

@@ -135,7 +135,7 @@ Test(idle, one_machine_writes_only_the_status_of_its_node_and_wakes_rarely)
     rig_run(rig, 30 * MINUTE_MS);
     cr_expect_eq(log_entries(rig) - entries, 6);
     double per_second = (double)(sim_wakeups(rig->sim, "api") - before) / (30 * 60);
-    cr_expect_lt(per_second, 7.5, "%.1f wake-ups a second", per_second);
+    cr_expect_lt(per_second, 2.5, "%.1f wake-ups a second", per_second);
     finish(rig);
 }
 
@@ -355,13 +355,39 @@ static bool is_node_lost(void *rig) {
     return is_lost;
 }
 
-Test(idle, a_kubelet_that_hangs_is_found_within_the_timeout)
-{
-    api_rig_t *rig = one_machine(13);
+static void expect_hang_found(api_rig_t *rig, int64_t within_ms) {
     size_t node = 0;
     while (!streq(sim_dispatcher(rig->sim, "api", node), "node")) node++;
     sim_starve(rig->sim, "api", node, true);
-    cr_expect(sim_run_until(rig->sim, is_node_lost, rig, 850));
+    cr_expect(sim_run_until(rig->sim, is_node_lost, rig, within_ms));
+    finish(rig);
+}
+
+Test(idle, a_kubelet_that_hangs_is_found_within_the_timeout)
+{
+    controllers_args_t args = controllers_args_default;
+    args.node_silent_after_ms = 800;
+    expect_hang_found(add_machine(rig_new(13), &args), 850);
+}
+
+Test(idle, the_only_node_has_a_longer_timeout)
+{ expect_hang_found(one_machine(13), 8050); }
+
+Test(idle, a_second_node_brings_the_short_timeout_back_without_a_false_alarm)
+{
+    api_rig_t *rig = one_machine(15);
+    spawn(rig, "w1", &kubelet_actor, "w1", &simulated);
+    cr_expect_not(sim_run_until(rig->sim, is_node_lost, rig, 2 * INTERVAL_MS));
+    expect_hang_found(rig, 850);
+}
+
+Test(idle, the_only_node_stays_ready_when_its_api_server_restarts)
+{
+    api_rig_t *rig = one_machine(16);
+    for (int i = 0; i < 6; i++) {
+        sim_kill(rig->sim, "apiserver/m1", "test");
+        cr_expect_not(sim_run_until(rig->sim, is_node_lost, rig, 3 * INTERVAL_MS + 500));
+    }
     finish(rig);
 }
 

@@ -48,7 +48,7 @@ static void register_node(fake_kubelet_t *self) {
 }
 
 static void say_alive(fake_kubelet_t *self) {
-    api_tell_alive(self->me, &self->alive_turn);
+    api_tell_alive(self->me, &self->alive_turn, 0);
     actor_timer(self->me, TAG_ALIVE, ALIVE_MS);
 }
 

@@ -32,6 +32,7 @@ void lives_note_faults(actor_t *me); // a process has injected faults now
 void lives_open(actor_t *me, const message_t *msg, const void *body);
 void lives_forget(actor_t *me, bytes_t node); // the Node object is gone
 int64_t lives_timeout_ms(actor_t *me);        // the shortest that a listener has; 0: there is none
+int64_t lives_lone_timeout_ms(actor_t *me);   // for LeaseRenewalReply
 
 // ---- members.c ----------------------------------------------------------------------------------
 void members_on_wish(actor_t *me, const message_t *msg, const void *body);

@@ -254,6 +254,7 @@ static void run_renewal(actor_t *me, job_t *job) {
                 1);
     Api__LeaseRenewalReply reply = API__LEASE_RENEWAL_REPLY__INIT;
     reply.node_timeout_ms = lives_timeout_ms(me);
+    reply.lone_timeout_ms = lives_lone_timeout_ms(me);
     reply.wall_ms = actor_wall_ms(me);
     caller_reply(me, &job->caller, &reply.base);
     job_end(me, job);

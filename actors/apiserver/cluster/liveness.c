@@ -110,14 +110,15 @@ bool listener_news(listener_t *listener, const liveness_t *l, int64_t now_ms,
     while (map_next(&l->nodes, &at, &name, &value)) {
         const node_life_t *one = value;
         const void *told = map_get(&listener->told, name);
+        int64_t silent_after_ms = later(listener->silent_after_ms, one->lone_timeout_ms);
         int64_t timeout_ms =
-            later(listener->silent_after_ms, listener->grants_allowances ? one->allowance_ms : 0);
+            later(silent_after_ms, listener->grants_allowances ? one->allowance_ms : 0);
         bool is_recent = now_ms - one->heard_ms < timeout_ms;
         // An allowance that comes after the timeout does not bring a node back.
         if (told == &told_silent && now_ms - one->heard_ms >= listener->silent_after_ms) continue;
         int64_t from_ms =
             later(later(one->heard_ms, one->excused_ms), later(l->since_ms, listener->since_ms));
-        int64_t check_at_ms = from_ms + listener->silent_after_ms / 2;
+        int64_t check_at_ms = from_ms + silent_after_ms / 2;
         bool is_checked = l->checked_ms >= check_at_ms;
         int64_t due_ms = is_checked ? from_ms + timeout_ms : check_at_ms;
         bool silent = is_checked && now_ms >= due_ms;

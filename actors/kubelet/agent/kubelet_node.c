@@ -39,11 +39,20 @@ typedef struct {
     bool node_writing, was_ready, lease_writing;
     bool lease_is_written;   // since the node was registered
     int64_t node_timeout_ms; // as this machine's API server has named it; 0: not known
-    bool is_restarting; // the process is about to stop
-    char *range;      // as told to the runtime
-    char *pods_range; // the range that the bridge and its pods use; NULL: unknown, or none
-    blob_t *lease;    // as last read; NULL: to be created
+    int64_t lone_timeout_ms; // the same; 0: the node is not alone
+    bool is_restarting;      // the process is about to stop
+    char *range;             // as told to the runtime
+    char *pods_range;        // the range that the bridge and its pods use; NULL: unknown, or none
+    blob_t *lease;           // as last read; NULL: to be created
 } kubelet_node_t;
+
+enum { ALIVE_DEFAULT_MS = 200 }; // between two reports
+
+static int64_t lone_timeout_ms(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    const kubelet_node_t *k = module_state(me, MODULE_NODE);
+    return self->args.alive_interval_ms == ALIVE_DEFAULT_MS ? k->lone_timeout_ms : 0;
+}
 
 static uint64_t tag_of(uint64_t id) { return module_tag(MODULE_NODE, id); }
 
@@ -163,7 +172,7 @@ static void node_is_known(actor_t *me, const Core__Node *node) {
     informer_learn(self->node, &node->base);
     add_beta_labels(me, node);
     // The first report precedes the status: a Ready node without reports would be marked Unknown.
-    if (self->args.alive_interval_ms > 0) api_tell_alive(me, &k->alive_turn);
+    if (self->args.alive_interval_ms > 0) api_tell_alive(me, &k->alive_turn, lone_timeout_ms(me));
     k->lease_is_written = false;
     actor_timer(me, tag_of(TAG_LEASE), 1);
     kubelet_write_node_in(me, self->args.status_interval_ms);
@@ -401,15 +410,18 @@ static void renew_lease(actor_t *me) {
 static void on_renewed(actor_t *me, const message_t *msg, const void *body) {
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     const Api__LeaseRenewalReply *reply = body;
-    if (streq(msg->from + strlen(API_SERVER "/"), actor_name(me)))
+    if (streq(msg->from + strlen(API_SERVER "/"), actor_name(me))) {
         k->node_timeout_ms = reply->node_timeout_ms;
+        k->lone_timeout_ms = reply->lone_timeout_ms;
+    }
     if (reply->wall_ms > 0) kubelet_compare_clock(me, reply->wall_ms);
 }
 
 static void on_up(actor_t *me, const Actor__Up *up) {
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     if (!has_prefix(up->address, API_SERVER "/")) return;
-    k->node_timeout_ms = 0;
+    if (k->lone_timeout_ms) actor_timer(me, tag_of(TAG_ALIVE), 1);
+    k->node_timeout_ms = k->lone_timeout_ms = 0;
     if (k->lease_is_written) actor_timer(me, tag_of(TAG_LEASE), 1);
 }
 
@@ -481,7 +493,9 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
 static void note_gap(actor_t *me, int64_t now_ms) {
     kubelet_node_t *k = module_state(me, MODULE_NODE);
     int64_t gap_ms = k->reported_ms ? now_ms - k->reported_ms : 0;
-    k->reported_ms = now_ms;
+    // The longer pause of a node that is alone is no delay.
+    k->reported_ms = lone_timeout_ms(me) ? 0 : now_ms;
+    if (!gap_ms) gap_ms = actor_late_ms(me);
     if (now_ms - k->gap_since_ms >= KUBELET_GAP_PERIOD_MS) {
         k->last_gap_ms = k->gap_ms;
         k->gap_ms = 0;
@@ -497,14 +511,17 @@ static void count_server(void *arg, const char *address, const char *process) { 
 // Four reports fit into a node's timeout, since some may be lost between machines. The only master
 // needs two for its own node. More than half of the timeout would make the server check the store.
 static int64_t alive_interval_ms(actor_t *me) {
-    enum { DEFAULT_MS = 200, LOCAL_MS = 375, LOCAL_TIMEOUT_MIN_MS = 800 };
+    enum { LOCAL_MS = 375, LOCAL_TIMEOUT_MIN_MS = 800 };
     const kubelet_t *self = actor_state(me);
     const kubelet_node_t *k = module_state(me, MODULE_NODE);
-    if (self->args.alive_interval_ms != DEFAULT_MS || k->node_timeout_ms < LOCAL_TIMEOUT_MIN_MS)
+    if (self->args.alive_interval_ms != ALIVE_DEFAULT_MS ||
+        k->node_timeout_ms < LOCAL_TIMEOUT_MIN_MS)
         return self->args.alive_interval_ms;
     size_t servers = 0;
     actor_each_known(me, API_SERVER, count_server, &servers);
-    return servers == 1 ? LOCAL_MS : DEFAULT_MS;
+    return servers != 1         ? ALIVE_DEFAULT_MS
+           : k->lone_timeout_ms ? k->lone_timeout_ms * 3 / 8
+                                : LOCAL_MS;
 }
 
 // The pods and Services of one namespace can keep this thread busy for seconds. The node must not
@@ -512,7 +529,8 @@ static int64_t alive_interval_ms(actor_t *me) {
 static void report_if_busy(actor_t *me) {
     const Api__NodeAlive alive = {.base.descriptor = &api__node_alive__descriptor,
                                   .node = actor_name(me),
-                                  .incarnation = actor_incarnation(me)};
+                                  .incarnation = actor_incarnation(me),
+                                  .lone_timeout_ms = lone_timeout_ms(me)};
     actor_tell_if_busy(me, API_SERVER, &alive.base, alive_interval_ms(me));
 }
 
@@ -526,7 +544,7 @@ static void on_timer(actor_t *me, uint64_t id) {
     case TAG_RANGE: kubelet_forget_range(me); break;
     default: // TAG_ALIVE
         if (self->registered) {
-            api_tell_alive(me, &k->alive_turn);
+            api_tell_alive(me, &k->alive_turn, lone_timeout_ms(me));
             if (!self->args.simulated) report_if_busy(me);
             note_gap(me, actor_now_ms(me));
         }
