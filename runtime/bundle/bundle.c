@@ -1,6 +1,9 @@
 #include "runtime/bundle/bundle.h"
+#include "runtime/base/fs.h"
 #include "runtime/linux/program.h"
+#include <fcntl.h>
 #include <limits.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #define PATH_DEFAULT  "/usr/local/bin:/usr/bin:/bin"
@@ -104,4 +107,10 @@ void bundle_activate(bool has_tools) {
     setenv("PATH", text_str(&path), true);
     if (!getenv("ZONEINFO") && access("/usr/share/zoneinfo/Europe", F_OK))
         set_below("ZONEINFO", "share/zoneinfo");
+}
+
+bool bundle_is_on_trial(const char *run_dir) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" BUNDLE_TRIAL_FILE, run_dir);
+    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_CLOEXEC);
+    return fd >= 0 && flock(fd, LOCK_SH | LOCK_NB);
 }

@@ -35,3 +35,7 @@ const char *bundle_base(void);
 
 // Prints `path`, a value of PATH, without the folders of any version below `base`.
 void bundle_print_machine_path(text_t *out, const char *base, const char *path);
+
+#define BUNDLE_TRIAL_FILE "upgrade-trial" // in the run folder
+// Returns true until an upgrade of this machine is confirmed, or has failed.
+bool bundle_is_on_trial(const char *run_dir);

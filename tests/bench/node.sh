@@ -6,7 +6,7 @@
 #
 # DIR has kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, kube-proxy and kubectl; etcd may also come
 # from the package (scripts/packages bench). Kubernetes runs no DNS server here, Troupe does.
-# Memory is the PSS of all processes but the pods' own. A start lasts from `kubectl apply` of a Deployment and its
+# Memory is the PSS of all processes but the pods' own. A start lasts from `kubectl apply` of Deployments and their
 # Service until all pods are Ready and the Service answers. A boot lasts from the start of the programs after a power
 # cut until all pods run, and the Service answers 100 requests in a row. The page cache stays warm. Medians are printed.
 #
@@ -98,18 +98,33 @@ pss_mib() { # NAMES, as a pattern
     # shellcheck disable=SC2016
     on "$system" sh -c 'for pid in $(pgrep -x "$0"); do cat /proc/$pid/smaps_rollup; done' "$1" | awk '/^Pss:/ {sum += $2} END {print sum / 1024}'
 }
+print_workloads() { # PODS: in Deployments of four replicas
+    local left
+    for ((left = $1; left > 0; left -= 4)); do
+        echo "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web-$((($1 - left) / 4))}, spec: {replicas: $((left < 4 ? left : 4)),
+            selector: {matchLabels: {part: p$((($1 - left) / 4))}}, template: {metadata: {labels: {app: web, part: p$((($1 - left) / 4))}},
+            spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: nginx, imagePullPolicy: Never}]}}}}"$'\n---'
+    done
+    echo "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {clusterIP: $SERVICE_IP, selector: {app: web}, ports: [{port: 80}]}}"
+}
+# `kubectl wait` would add a delay for each Deployment.
+await_replicas() { # COUNT
+    local watcher name ready sum=0
+    local -A counts=()
+    {
+        read -r watcher
+        while ((sum != $1)) && read -r name ready; do ((sum += ready - ${counts[$name]:-0}, counts[$name] = ready)); done
+    } < <(on "$system" sh -c 'echo $$; exec "$@"' sh kubectl --kubeconfig "$WORK/$system/kubeconfig" get deployments --watch \
+        --request-timeout=600s -o 'jsonpath={.metadata.name} {.status.readyReplicas}{"\n"}')
+    on "$system" kill "$watcher"
+    ((sum == $1))
+}
 run_pods() { # COUNT
-    kube apply -f - > /dev/null << END || exit 1
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: $1, selector: {matchLabels: {app: web}},
- template: {metadata: {labels: {app: web}}, spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: nginx, imagePullPolicy: Never}]}}}}
----
-{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {clusterIP: $SERVICE_IP, selector: {app: web}, ports: [{port: 80}]}}
-END
-    kube wait deployment/web --for="jsonpath={.status.readyReplicas}=$1" --timeout=600s > /dev/null || exit 1
+    print_workloads "$1" | kube apply -f - > /dev/null && await_replicas "$1" || exit 1
     await 60 on "$system" curl -fsS --connect-timeout 0.1 "http://$SERVICE_IP/" || exit 1
 }
 has_no_shims() { ! on "$system" pgrep -x containerd-shim; }
-remove_pods() { kube delete deployment/web service/web > /dev/null && await 300 has_no_shims || exit 1; }
+remove_pods() { kube delete deployments --all > /dev/null && kube delete service/web > /dev/null && await 300 has_no_shims || exit 1; }
 has_servers() { [ "$(on "$system" pgrep -cf '^nginx: master')" = "$1" ]; } # COUNT
 answers_always() { on "$system" curl -fsS --fail-early --connect-timeout 0.1 -H 'Connection: close' "http://$SERVICE_IP/?[1-100]"; }
 has_dns() { on troupe busybox nslookup -type=a web.default.svc.cluster.local 10.96.0.10; }

@@ -31,6 +31,8 @@ const config_field_t kubelet_config[] = {
           "OCI runtime: runc, crun or auto (default)"),
     FIELD("runtimeHandlers", CONFIG_STRINGS, runtimes, 0, 0,
           "more handlers for RuntimeClasses: NAME=/path/of/runtime or NAME=io.containerd.SHIM.v1"),
+    FIELD("podsPerShim", CONFIG_INT, shim_pods_max, 1, 100,
+          "pods that may share one shim of containerd; default 12"),
     FIELD("allowedUnsafeSysctls", CONFIG_STRINGS, unsafe_sysctls, 0, 0,
           "sysctls that pods may set besides the safe ones: names, or prefixes such as net.core.*"),
     FIELD("sandboxImage", CONFIG_STRING, sandbox_image, 0, 0,
@@ -160,6 +162,7 @@ kubelet_args_t kubelet_args_filled(arena_t *arena, const kubelet_args_t *args, c
     if (is_empty(a.node_ip)) a.node_ip = a.simulated ? "192.0.2.1" : own_address(arena);
     if (!a.log_max_bytes) a.log_max_bytes = KUBELET_LOG_MAX_BYTES;
     if (!a.log_files_max) a.log_files_max = KUBELET_LOG_FILES;
+    if (!a.shim_pods_max) a.shim_pods_max = 12;
     if (!a.pods_max) a.pods_max = 110;
     if (!a.reserved_memory_bytes) a.reserved_memory_bytes = 100 << 20;
     if (!a.pressure_transition_ms) a.pressure_transition_ms = 30 * 1000;

@@ -306,6 +306,7 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     operation_count(&self->operations[call->route - routes], actor_now_us(me) - call->began_us,
                     result->err);
     if (call->route->class == CALL_PULL) image_gate_end_pull(&self->gate, call, result);
+    if (is_sandbox_start(call)) cri_shims_end_start(me, call->number, result);
     if (end_source(me, call, result)) {
         caller_fail(me, &call->caller, ERR_UNAVAILABLE,
                     "the pull must be repeated to get its error");
@@ -387,8 +388,11 @@ static void send_call(cri_call_t *call) {
     call->check = (image_check_t){.grpc = self->grpc, .on_checked = on_answer, .arg = call};
     bytes_t with_login = with_next_login(call);
     call->logins++;
-    const uint64_t sent = grpc_send(self->grpc, call->route->path,
-                                    with_login.len ? with_login : blob_bytes(call->request),
+    const bytes_t request =
+        with_login.len
+            ? with_login
+            : cri_shims_amend(me, call->route->request, blob_bytes(call->request), call->number);
+    const uint64_t sent = grpc_send(self->grpc, call->route->path, request,
                                     timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
                                     is_pull ? on_pulled : on_answer, call);
     if (is_pull) call->download = sent;

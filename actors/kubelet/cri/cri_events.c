@@ -111,6 +111,7 @@ static void on_event(void *arg, bytes_t packed) {
         const Containerd__TaskExit *exit = unpacked;
         // An exec inside a container has an id of its own.
         if (!streq(exit->id, exit->container_id)) return;
+        shim_groups_remove(&((runtime_t *)actor_state(me))->shim_groups, exit->container_id);
         outputs_widen(&((runtime_t *)actor_state(me))->outputs, exit->container_id);
         tell_change(me, NODE__CONTAINER_CHANGE__WHAT__EXITED, exit->container_id,
                     exit->exit_status);
@@ -128,7 +129,7 @@ static void on_event(void *arg, bytes_t packed) {
                            NULL)) {
         const char *id = ((const Containerd__ContainerDelete *)unpacked)->id;
         tell_change(me, NODE__CONTAINER_CHANGE__WHAT__DELETED, id, 0);
-        shim_sweep_add(&((runtime_t *)actor_state(me))->shims, id);
+        shim_sweep_schedule(&((runtime_t *)actor_state(me))->shims);
     } else if (streq(topic, "/snapshot/commit")) {
         layer_sync_schedule(&((runtime_t *)actor_state(me))->layers);
     }
@@ -154,7 +155,7 @@ void cri_events_subscribe(actor_t *me) {
                                             .filters = filters};
     (void)grpc_open(self->grpc, "/containerd.services.events.v1.Events/Subscribe", &request.base, 0,
                     on_event, on_events_end, me);
-    shim_sweep_add(&self->shims, NULL);
+    shim_sweep_schedule(&self->shims);
 }
 
 void cri_events_done(actor_t *me) {

@@ -143,6 +143,7 @@ static void on_version(void *arg, const grpc_result_t *result) {
     free(self->version);
     self->name = str_dup(v->runtime_name);
     self->version = str_dup(v->runtime_version);
+    cri_shims_list(me);
     cri_health_ask_status(me);
 }
 

@@ -5,6 +5,7 @@
 // cri_events.c    events of tasks become ContainerChange for the kubelet
 // cri_health.c    whether containerd and the pods' network are ready
 // cri_daemon.c    containerd's process
+// cri_shims.c     which pods share a shim
 // cri_probes.c    probes by HTTP, TCP and gRPC
 #pragma once
 #include "actors/kubelet/images/image_gate.h"
@@ -17,6 +18,7 @@
 #include "actors/kubelet/runtime/master_images.h"
 #include "actors/kubelet/runtime/outputs.h"
 #include "actors/kubelet/runtime/registry.h"
+#include "actors/kubelet/runtime/shim_groups.h"
 #include "actors/kubelet/runtime/shims.h"
 #include "actors/kubelet/runtime/unpacker.h"
 #include "actors/kubelet/stats/operations.h"
@@ -68,6 +70,7 @@ typedef struct {
     bool has_sandbox_image; // a sandbox has started on this containerd, so the next pulls nothing
     unpacker_t unpacker;
     shim_sweep_t shims;
+    shim_groups_t shim_groups;
     address_leases_t leases;
     layer_sync_t layers;
     containerd_repair_t repair;
@@ -127,6 +130,13 @@ void cri_daemon_expire_damaged(actor_t *me);
 err_t cri_daemon_apply_pulls(actor_t *me, pull_settings_t *ret_pulls, why_t *why);
 // Applies registries.yaml. ERR_UNAVAILABLE: containerd must be restarted for it, which has begun.
 err_t cri_daemon_update_pulls(actor_t *me, why_t *why);
+
+// Returns the request as it shall be sent, in the actor's arena. `call` is its number.
+bytes_t cri_shims_amend(actor_t *me, const ProtobufCMessageDescriptor *type, bytes_t request,
+                        uint64_t call);
+void cri_shims_end_start(actor_t *me, uint64_t call, const grpc_result_t *result);
+// Reads the groups from containerd's sandboxes anew.
+void cri_shims_list(actor_t *me);
 
 void cri_probes_init(actor_t *me);
 void cri_probes_done(actor_t *me);

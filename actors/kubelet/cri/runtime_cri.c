@@ -268,7 +268,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
     image_gate_init(&self->gate, me, self->grpc, self->args->data_dir, TAG_GATE);
     if (!is_empty(self->args->socket)) return ERR_OK;
-    shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
+    shim_sweep_init(&self->shims, me, self->grpc, socket, self->args->run_dir, TAG_SHIMS);
     self->layers = (layer_sync_t){.me = me,
                                   .args = self->args,
                                   .grpc = self->grpc,
@@ -283,6 +283,7 @@ static void stop(actor_t *me) {
     grpc_destroy(&self->grpc);
     image_gate_done(&self->gate);
     shim_sweep_done(&self->shims);
+    shim_groups_done(&self->shim_groups);
     address_leases_done(&self->leases);
     layer_sync_done(&self->layers);
     containerd_repair_done(&self->repair);

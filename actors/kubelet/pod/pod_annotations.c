@@ -1,5 +1,6 @@
 #include "actors/kubelet/pod/pod_annotations.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plan/pod_shim.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"
@@ -17,10 +18,20 @@ static bool is_rate(const char *value) {
            quantity_value(rate) >= min && quantity_value(rate) <= max;
 }
 
-// The first is Troupe's own mark on a sandbox. The second is a copy of the whole pod.
+// Only Troupe sets the first three. The last is a copy of the whole pod.
 static bool is_withheld(const char *key) {
-    return streq(key, ANNOTATION_DATA_GRACE) ||
+    return streq(key, ANNOTATION_DATA_GRACE) || streq(key, ANNOTATION_WORKLOAD) ||
+           streq(key, ANNOTATION_SHIM_GROUP) ||
            streq(key, "kubectl.kubernetes.io/last-applied-configuration");
+}
+
+void pod_annotations_put(Cri__PodSandboxConfig *config, const char *key, const char *value,
+                         arena_t *arena) {
+    Cri__PodSandboxConfig__AnnotationsEntry *entry =
+        msg_new(arena, &cri__pod_sandbox_config__annotations_entry__descriptor);
+    entry->key = key;
+    entry->value = value;
+    REPEATED_ADD(arena, config, annotations, entry);
 }
 
 void pod_annotations_add(const Core__Pod *pod, Cri__PodSandboxConfig *config, arena_t *arena) {
@@ -32,11 +43,7 @@ void pod_annotations_add(const Core__Pod *pod, Cri__PodSandboxConfig *config, ar
         bool fits = bytes <= left_bytes && config->n_annotations < POD_ANNOTATIONS_MAX;
         if (is_bandwidth(key) ? !is_rate(value) : !fits || is_withheld(key)) continue;
         left_bytes -= bytes;
-        Cri__PodSandboxConfig__AnnotationsEntry *entry =
-            msg_new(arena, &cri__pod_sandbox_config__annotations_entry__descriptor);
-        entry->key = key;
-        entry->value = value;
-        REPEATED_ADD(arena, config, annotations, entry);
+        pod_annotations_put(config, key, value, arena);
     }
 }
 

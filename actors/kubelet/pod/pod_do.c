@@ -2,6 +2,7 @@
 #include "actors/kubelet/plan/pod_build.h"
 #include "actors/kubelet/plan/pod_mount_options.h"
 #include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/plan/pod_shim.h"
 #include "actors/kubelet/pod/pod_annotations.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
@@ -237,6 +238,8 @@ static Cri__PodSandboxConfig *sandbox_config(const pod_scene_t *scene, uint32_t 
                                              arena_t *arena) {
     Cri__PodSandboxConfig *config = pod_sandbox_config(scene, attempt, arena);
     pod_annotations_add(scene->pod, config, arena);
+    const char *workload = pod_shim_workload(scene->pod, arena);
+    if (workload) pod_annotations_put(config, ANNOTATION_WORKLOAD, workload, arena);
     return config;
 }
 

@@ -1,6 +1,7 @@
 #include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/plan/apparmor.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plan/pod_shim.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd_extra.h"
 #include "actors/kubelet/runtime/crun_version.h"
@@ -103,6 +104,7 @@ static void add_runtime(const char *handler, const char *program, text_t *out) {
     text_addf(out, "    [%s.%s]\n      runtime_type = \"%s\"\n", table, handler,
               is_shim ? program : "io.containerd.runc.v2");
     if (is_shim) return;
+    text_add(out, "      pod_annotations = [\"" ANNOTATION_SHIM_GROUP "\"]\n");
     text_addf(out,
               "      [%s.%s.options]\n        BinaryName = \"%s\"\n        SystemdCgroup = false\n",
               table, handler, program);
@@ -349,18 +351,24 @@ bool containerd_has_lost_files(const kubelet_args_t *a) {
 }
 
 // A deletion leaves the folder of a running task, because its root file system is mounted in it.
+static bool is_emptied(const char *tasks, const char *id) {
+    char *task CLEANUP(free_charp) = str_printf("%s/%s", tasks, id);
+    char *config CLEANUP(free_charp) = str_printf("%s/config.json", task);
+    return fs_is_missing(config) && !fs_is_missing(task);
+}
+
 static bool has_emptied_task(const kubelet_args_t *a, const char *tasks) {
     char *socket CLEANUP(free_charp) = containerd_socket(a);
     shim_list_t shims = {0};
-    bool is_emptied = false;
+    shim_children_t children = {0};
+    bool has_any = false;
     shims_find(socket, &shims);
-    for (size_t i = 0; i < shims.len && !is_emptied; i++) {
-        char *task CLEANUP(free_charp) = str_printf("%s/%s", tasks, shims.at[i].id);
-        char *config CLEANUP(free_charp) = str_printf("%s/config.json", task);
-        is_emptied = fs_is_missing(config) && !fs_is_missing(task);
-    }
+    shims_find_children(&shims, &children);
+    for (size_t i = 0; i < shims.len; i++) has_any |= is_emptied(tasks, shims.at[i].id);
+    for (size_t i = 0; i < children.len; i++) has_any |= is_emptied(tasks, children.at[i].id);
+    vec_done(&children);
     vec_done(&shims);
-    return is_emptied;
+    return has_any;
 }
 
 static bool has_lost_database(const kubelet_args_t *a) {

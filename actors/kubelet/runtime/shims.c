@@ -1,4 +1,5 @@
 #include "actors/kubelet/runtime/shims.h"
+#include "actors/kubelet/runtime/containerd.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/base/fs.h"
@@ -55,8 +56,48 @@ void shims_find(const char *socket, shim_list_t *out) {
     closedir(proc);
 }
 
+// The path is PREFIX/kubepods/…/podUID/ID. A container may add levels below its own.
+size_t shim_container_id(const char *cgroups, const char **ret_id) {
+    enum { ID_DIGITS = 64 };
+    for (const char *at = strstr(cgroups, "/kubepods/"); at; at = strchr(at + 1, '/')) {
+        *ret_id = at + 1;
+        if (strspn(*ret_id, "0123456789abcdef") == ID_DIGITS) return ID_DIGITS;
+    }
+    return 0;
+}
+
+static bool is_shim(const shim_list_t *shims, pid_t pid) {
+    for (size_t i = 0; i < shims->len; i++)
+        if (shims->at[i].pid == pid) return true;
+    return false;
+}
+
+void shims_find_children(const shim_list_t *shims, shim_children_t *out) {
+    DIR *proc = shims->len ? opendir("/proc") : NULL;
+    if (!proc) return;
+    for (const struct dirent *e; (e = readdir(proc));) {
+        const pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
+        char path[64], text[4096];
+        const char *id;
+        snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
+        // The line is "PID (NAME) STATE PARENT …", and the name may have any character.
+        const char *name_end =
+            pid > 0 && fs_read_start(path, text, sizeof text) ? strrchr(text, ')') : NULL;
+        if (!name_end || strlen(name_end) < strlen(") S 1")) continue;
+        shim_child_t child = {.shim = (pid_t)strtol(name_end + strlen(") S "), NULL, 10)};
+        snprintf(path, sizeof path, "/proc/%d/cgroup", (int)pid);
+        if (!is_shim(shims, child.shim) || !fs_read_start(path, text, sizeof text)) continue;
+        const size_t len = shim_container_id(text, &id);
+        if (!len) continue;
+        memcpy(child.id, id, len);
+        vec_push(out, child);
+    }
+    closedir(proc);
+}
+
 // ---- shims of removed sandboxes -----------------------------------------------------------------
-// A sandbox that is being created has only a container. Both must be missing.
+// A shim stays while it has a task. Otherwise containerd is asked for its first sandbox. One that
+// is being created has only a container, so both must be missing.
 //
 //     Containers/Get ── not found ─► PodSandboxStatus ── not found ─► SIGKILL
 static void ask_container(shim_sweep_t *s);
@@ -64,9 +105,22 @@ static void ask_container(shim_sweep_t *s);
 static const shim_t *current(const shim_sweep_t *s) { return &s->queue.at[s->queue.len - 1]; }
 
 static void go_to_next(shim_sweep_t *s, err_t err) {
-    if (err && err != ERR_NOT_FOUND) shim_sweep_add(s, current(s)->id);
+    if (err && err != ERR_NOT_FOUND) shim_sweep_schedule(s);
     s->queue.len--;
     ask_container(s);
+}
+
+// It does not rely on the groups that the runtime's actor remembers.
+static void drop_shims_with_tasks(const shim_sweep_t *s, shim_list_t *shims) {
+    shim_children_t children = {0};
+    shims_find_children(shims, &children);
+    for (size_t i = 0; i < children.len; i++) {
+        CLEANUP(free_charp) char *task = str_printf("%s/%s", s->tasks, children.at[i].id);
+        for (size_t k = shims->len; k-- > 0;)
+            if (shims->at[k].pid == children.at[i].shim && !fs_is_missing(task))
+                vec_swap_remove(shims, k);
+    }
+    vec_done(&children);
 }
 
 static void on_sandbox(void *arg, const grpc_result_t *result) {
@@ -113,31 +167,27 @@ void shim_sweep_on_timer(shim_sweep_t *s) {
         return;
     }
     shims_find(s->socket, &s->queue);
-    for (size_t i = s->queue.len; i-- > 0;)
-        if (!s->checks_all && !map_get(&s->deleted, s->queue.at[i].id))
-            vec_swap_remove(&s->queue, i);
-    s->checks_all = false;
-    map_done(&s->deleted);
+    drop_shims_with_tasks(s, &s->queue);
     ask_container(s);
 }
 
-void shim_sweep_add(shim_sweep_t *s, const char *id) {
+void shim_sweep_schedule(shim_sweep_t *s) {
     if (!s->socket) return;
-    if (id)
-        map_put(&s->deleted, id, s);
-    else
-        s->checks_all = true;
     if (!s->is_due) actor_timer(s->me, s->timer_tag, DELAY_MS);
     s->is_due = true;
 }
 
 void shim_sweep_init(shim_sweep_t *s, actor_t *me, grpc_t *grpc, const char *socket,
-                     uint64_t timer_tag) {
-    *s = (shim_sweep_t){.me = me, .grpc = grpc, .socket = str_dup(socket), .timer_tag = timer_tag};
+                     const char *run_dir, uint64_t timer_tag) {
+    *s = (shim_sweep_t){.me = me,
+                        .grpc = grpc,
+                        .socket = str_dup(socket),
+                        .tasks = str_printf("%s/" CONTAINERD_TASKS, run_dir),
+                        .timer_tag = timer_tag};
 }
 
 void shim_sweep_done(shim_sweep_t *s) {
     free(s->socket);
-    map_done(&s->deleted);
+    free(s->tasks);
     vec_done(&s->queue);
 }

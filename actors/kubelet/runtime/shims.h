@@ -1,10 +1,9 @@
-// shims - finds the shim processes of a containerd, and kills those whose sandbox is removed.
+// shims - finds the shim processes of a containerd, and kills those that have no pod any more.
 //
-// A shim is the parent of a pod's containers, and it outlives containerd. If containerd is killed
-// while it creates a sandbox, the next one removes that sandbox but never ends its shim.
+// A shim is the parent of the containers of some pods, and it outlives containerd. If containerd is
+// killed while it creates a sandbox, the next one removes that sandbox but never ends its shim.
 #pragma once
 #include "runtime/actor/kit.h"
-#include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/net/grpc.h"
 #include <sys/types.h>
@@ -13,7 +12,7 @@ enum { SHIM_ID_MAX = 76 }; // containerd's limit
 
 typedef struct {
     pid_t pid;
-    char id[SHIM_ID_MAX + 1]; // the sandbox's
+    char id[SHIM_ID_MAX + 1]; // that of its first sandbox, which may be gone
 } shim_t;
 typedef VEC(shim_t) shim_list_t;
 
@@ -24,20 +23,30 @@ const char *shim_sandbox_id(const char *cmdline, size_t len, const char *socket)
 // A process in a container is never one of them (own_process.h).
 void shims_find(const char *socket, shim_list_t *out);
 
+typedef struct {
+    pid_t shim;
+    char id[SHIM_ID_MAX + 1];
+} shim_child_t;
+typedef VEC(shim_child_t) shim_children_t;
+
+// Returns the length of the container's id in the content of /proc/PID/cgroup, or 0.
+size_t shim_container_id(const char *cgroups, const char **ret_id);
+// Adds the containers and sandboxes whose first process is a child of one of these shims.
+void shims_find_children(const shim_list_t *shims, shim_children_t *out);
+
 // A check runs some seconds after its cause, when a shim has had time to exit by itself.
 typedef struct {
     actor_t *me;
     grpc_t *grpc;
     char *socket;       // owned; NULL: containerd is not ours, and nothing is checked
     uint64_t timer_tag; // the owner passes this timer on
-    map_t deleted;      // ids of the containers that were deleted since the last check
+    char *tasks;        // owned; containerd's folder of tasks
     shim_list_t queue;  // containerd is being asked about the last one
-    bool checks_all, is_due;
+    bool is_due;
 } shim_sweep_t;
 
 void shim_sweep_init(shim_sweep_t *s, actor_t *me, grpc_t *grpc, const char *socket,
-                     uint64_t timer_tag);
+                     const char *run_dir, uint64_t timer_tag);
 void shim_sweep_done(shim_sweep_t *s); // after grpc_destroy
-// Schedules a check of the shim with this id. NULL: of all shims, since events may have been lost.
-void shim_sweep_add(shim_sweep_t *s, const char *id);
+void shim_sweep_schedule(shim_sweep_t *s);
 void shim_sweep_on_timer(shim_sweep_t *s);

@@ -24,6 +24,7 @@ const setting_t setting_table[] = {
     {"cpuMilli", "cpu-milli", "kubelet"},
     {"memory", "memory", "kubelet"},
     {"reservedMemory", "reserved-memory", "kubelet"},
+    {"podsPerShim", "pods-per-shim", "kubelet"},
     {"podPidsLimit", "pod-pids-limit", "kubelet"},
     {"singleProcessOOMKill", "single-process-oom-kill", "kubelet"},
     {"clusterDomain", "cluster-domain", "kubelet", .k3s = "cluster-domain"},

@@ -18,7 +18,7 @@
 #include <unistd.h>
 
 // The watcher holds a lock on this file, and writes the reason of a failure into it.
-#define TRIAL_FILE "%s/upgrade-trial"
+#define TRIAL_FILE "%s/" BUNDLE_TRIAL_FILE
 enum {
     TRIAL_FD = 4, // in the watcher
     LOOK_MS = 100,
@@ -32,10 +32,7 @@ static int open_trial(const topology_vars_t *vars, int flags) {
     return open(path, flags | O_CLOEXEC, 0600);
 }
 
-bool upgrade_trial_is_open(const topology_vars_t *vars) {
-    CLEANUP(close_fdp) int fd = open_trial(vars, O_RDONLY);
-    return fd >= 0 && flock(fd, LOCK_SH | LOCK_NB);
-}
+bool upgrade_trial_is_open(const topology_vars_t *vars) { return bundle_is_on_trial(vars->run); }
 
 const char *upgrade_trial_failure(arena_t *arena, const topology_vars_t *vars) {
     char reason[WHY_TEXT_MAX];

@@ -89,3 +89,15 @@ Test(shims, a_process_in_a_container_is_no_shim)
     scratch_remove(dir);
     ASSERT_NO_LEAKS();
 }
+
+Test(shims, a_container_is_known_by_the_first_id_in_its_cgroup)
+{
+#define DIGITS(d) d d d d d d d d
+#define ID(d)     DIGITS(DIGITS(d))
+    const char *id;
+    cr_expect_eq(shim_container_id("0::/h1/kubepods/burstable/podu/" ID("a") "/" ID("b") "\n", &id),
+                 64);
+    cr_expect(has_prefix(id, ID("a")));
+    cr_expect_eq(shim_container_id("0::/docker/" ID("a") "\n", &id), 0);
+    cr_expect_eq(shim_container_id("0::/kubepods/podu\n", &id), 0);
+}

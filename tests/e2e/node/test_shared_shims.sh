@@ -1,0 +1,95 @@
+#!/usr/bin/env bash
+# Pods share shims. A killed shim restarts exactly its pods, and a pod harms no other one of its shim.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+export NO_WAITING_POD=1
+lab_m1
+lab_long_timeouts m1
+check "troupe up starts a cluster" m1_up
+await 60 m1_ready || exit 1
+
+# The process of each pod is `sleep NUMBER`.
+spec() { echo "terminationGracePeriodSeconds: 0, containers: [{name: c, image: busybox, command: [sh, -c, 'echo up; exec sleep $1'], ${2:-}}]"; } # NUMBER [OF THE CONTAINER]
+is_ready() { ctl wait --for=condition=Ready "pod/$1" --timeout=5s "${@:2}"; }
+run() { # NAME NUMBER [OF THE METADATA] [OF THE POD] [OF THE CONTAINER]
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1, ${3:-}}, spec: {$(spec "$2" "${5:-}"), ${4:-}}}"
+    await 90 process_of "$2"
+}
+process_of() { on m1 pgrep -f "^sleep $1\$"; } # NUMBER
+shim_of() { local pid; for pid in $(process_of "$1"); do on m1 ps -o ppid= -p "$pid" | xargs; done; } # NUMBER
+shims_are() { [ "$(on m1 pgrep -cx containerd-shim)" = "$1" ]; }
+shares() { [ -n "$(shim_of "$1")" ] && [ "$(shim_of "$1")" = "$(shim_of "$2")" ]; } # NUMBER NUMBER
+is_alone() { [ "$(on m1 pgrep -cP "$(shim_of "$1")")" = 2 ]; } # NUMBER: with its sandbox
+has_new_process() { process_of "$1" | grep -vx "$2"; } # NUMBER FORMER-PID
+restarts() { local pid; pid=$(process_of "$1") && on m1 kill -9 "$pid" && until_true 60 has_new_process "$1" "$pid"; } # NUMBER
+m1_stop() { troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; }
+
+# ---- groups ------------------------------------------------------------------------------------------------------
+run first 7001; run second 7002; run third 7003
+check "three pods have one shim" eval 'shims_are 1 && shares 7001 7002 && shares 7001 7003'
+ctl create namespace other > /dev/null; await 30 ctl get serviceaccount default -n other
+group=$(on m1 sh -c "cat $WORK/m1/run/containerd/*task/k8s.io/*/config.json" | jq -r '.annotations["io.containerd.runc.v2.group"]' | sort -u)
+run stranger 7004 "namespace: other, annotations: {io.containerd.runc.v2.group: '$group'}"
+check "a pod of another namespace cannot join it" is_alone 7004
+run keeper 7005 "annotations: {io.containerd.runc.v2.group: '$group', troupe.io/workload: x}" 'volumes: [{name: v, hostPath: {path: /tmp}}]'
+check "nor can a pod with lasting data" is_alone 7005
+ctl create -f - > /dev/null <<< "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 3,
+    selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, spec: {$(spec 7006)}}}}"
+has_three_shims() { [ "$(shim_of 7006 | sort -u | wc -l)" = 3 ]; }
+check "replicas have different shims" until_true 90 has_three_shims
+check "and one of them is shared" shims_are 5
+ctl delete deployment web > /dev/null; await 60 shims_are 3
+
+# ---- the first pod goes ------------------------------------------------------------------------------------------
+second=$(process_of 7002)
+ctl delete pod first > /dev/null
+wait_s 8 # the search for leftover shims
+check "the shim outlives its first pod" test "$(process_of 7002)" = "$second"
+check_text "it runs commands" '^here$' "$(ctl exec second -- echo here)"
+check "and restarts a container" eval 'restarts 7003 && shares 7002 7003'
+m1_stop; on m1 kill -9 "$(cut -d ' ' -f 1 "$WORK/m1/run/containerd.pid")"
+check "Troupe and containerd start again" m1_up
+await 60 ctl exec second -- true; run fourth 7007; wait_s 8
+check "the pods go on" test "$(process_of 7002)" = "$second"
+check "a new pod joins the shim" shares 7002 7007
+check "so does a new container" eval 'restarts 7007 && shares 7002 7007'
+
+# ---- bad neighbours ----------------------------------------------------------------------------------------------
+is_unharmed() { [ "$(process_of 7002)" = "$second" ] && ctl exec second -- true && ctl logs second | grep -x up; }
+run flood 7008; await 30 is_ready flood
+ctl exec flood -- sh -c 'yes > /proc/1/fd/1 2> /dev/null < /dev/null &'
+check "a pod floods its log" until_true 30 eval 'shares 7002 7008 && ctl logs flood --tail 1 | grep -x y'
+check "and harms no other" is_unharmed
+ctl delete pod flood > /dev/null
+run hog 7009 '' '' 'resources: {limits: {memory: 20Mi}}'; await 30 is_ready hog
+check "a pod runs out of memory" eval 'shares 7002 7009 && ! ctl exec hog -- tail /dev/zero'
+check "and harms no other" is_unharmed
+ctl delete pod hog > /dev/null
+# The first process of a pid namespace cannot exit before each other one is reaped.
+run stuck 7010; stuck=$(process_of 7010)
+on m1 sh -c "nsenter -t $stuck -p sleep 7011 > /dev/null 2>&1 &"
+await 30 process_of 7011; holder=$(shim_of 7011); on m1 kill -STOP "$holder"
+check "a pod that cannot end is in the shim" shares 7002 7010
+ctl delete pod stuck --wait=false > /dev/null; await 30 eval '! process_of 7010'
+run fifth 7012
+check "its deletion hangs" on m1 test -e "/proc/$stuck"
+check "and harms no other" eval 'is_unharmed && shares 7002 7012 && restarts 7012 && ctl delete pod fifth --timeout=60s'
+on m1 kill -9 "$holder"
+
+# ---- the shim is killed ------------------------------------------------------------------------------------------
+third=$(process_of 7003) others=$(process_of '700[45]')
+on m1 kill -9 "$(shim_of 7002)"
+check "its pods restart" until_true 120 eval "has_new_process 7002 $second && has_new_process 7003 $third && is_ready second && is_ready third"
+check "none of them runs twice" test "$(process_of '700[23]' | wc -l)" = 2
+check "the others go on" test "$(process_of '700[45]')" = "$others"
+
+# ---- no sharing --------------------------------------------------------------------------------------------------
+exec {trial}> "$WORK/m1/run/upgrade-trial"; flock "$trial"
+run early 7013
+check "nothing is shared before an upgrade is confirmed" is_alone 7013
+flock -u "$trial"; exec {trial}>&-
+echo 'podsPerShim: 1' >> "$WORK/m1/config/kubelet.yaml"; m1_stop; m1_up > /dev/null
+run single 7014
+check "nor with podsPerShim 1" is_alone 7014
+ctl delete pods --all > /dev/null; ctl delete pods --all -n other > /dev/null
+check "no shim outlives its last pod" until_true 60 shims_are 0
