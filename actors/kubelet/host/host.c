@@ -1,9 +1,9 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/cgroup_removal.h"
-#include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/host/subpath.h"
+#include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/beneath.h"
@@ -212,8 +212,8 @@ static err_t put_volume(const Node__HostStep *s, why_t *why) {
     if (stat(s->path, &st) == 0) return ERR_OK;
     if (!s->must_exist) return put_folder(s, why);
     return why_set(why, ERR_NOT_FOUND,
-                   "the volume's folder %s is missing; restore it, or create it to start without "
-                   "its data",
+                   "the volume's folder %s is missing; restore it. `troupe status` says how "
+                   "to go on without its data",
                    s->path);
 }
 

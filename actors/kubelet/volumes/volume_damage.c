@@ -127,12 +127,27 @@ static void report_if_without_data(volume_sweep_t *s, const Node__LocalVolume *v
         !mounts_has(mount))
         return;
     why_t why;
+    if (!volume->is_replicated && fs_has_content(arena_printf(s->arena, "%s/lost+found", mount))) {
+        why_set(&why, ERR_NOT_FOUND,
+                "a repair has left the files of claim %s/%s in lost+found; `troupectl events -n "
+                "%s` has the next step",
+                volume->namespace_, volume->claim, volume->namespace_);
+        return sweep_note_failure(s, &why);
+    }
     why_set(&why, ERR_NOT_FOUND,
             "the folder %s/data of claim %s/%s is missing. Put it back while its pods are stopped. "
             "To go on without its data, "
             "type on that node: sudo troupe accept loss %s/data",
             mount, volume->namespace_, volume->claim, mount);
     sweep_note_failure(s, &why);
+}
+
+// The consent to start empty must not hold for a later loss.
+static void end_consent_if_unneeded(const volume_sweep_t *s, const Node__LocalVolume *volume) {
+    const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
+    struct stat st;
+    if (!stat(arena_printf(s->arena, "%s/" VOLUME_IMAGE, folder), &st) && st.st_size)
+        (void)unlink(arena_printf(s->arena, "%s/" VOLUME_START_EMPTY, folder));
 }
 
 // Returns whether the volume is a sized one with a claim.
@@ -143,6 +158,7 @@ static bool report_if_unsound(volume_sweep_t *s, const Node__LocalVolume *volume
     if (volume->state == NODE__LOCAL_VOLUME__STATE__DELETED) (void)unlink(mark);
     if (volume->state != NODE__LOCAL_VOLUME__STATE__BOUND) return false;
     why_t why;
+    end_consent_if_unneeded(s, volume);
     if (lacks_image(s, volume)) {
         why_set(&why, ERR_NOT_FOUND,
                 "the file %s/%s/" VOLUME_IMAGE " of claim %s/%s is missing or empty. Copy the data "

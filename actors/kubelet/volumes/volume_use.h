@@ -6,7 +6,8 @@
 #include <sys/types.h>
 
 #define VOLUME_IMAGE       "disk.img" // in the folder of a sized volume
-// A person creates this file beside a missing or empty image, to go on without its data.
+// `troupe accept loss` creates this file beside a missing or empty image, to go on without its
+// data.
 #define VOLUME_START_EMPTY "start-empty"
 // These two are beside the image of a replicated volume (replica_files.h).
 #define VOLUME_REPLICA     "replica"

@@ -23,6 +23,7 @@
 #include "store/lineage.h"
 #include "store/offline.h"
 #include <errno.h>
+#include <fcntl.h>
 #include <fnmatch.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -107,10 +108,25 @@ static err_t lose_damaged_store(const accepted_loss_t *l, why_t *why) {
 }
 
 // ---- the data of a volume -----------------------------------------------------------------------
+// No link is followed, since pods may have written beside the folder.
 static err_t make_folder_for_pods(const char *path, why_t *why) {
-    if (mkdir(path, 0700) || chmod(path, 0777)) return why_errno(why, errno, "make %s", path);
+    CLEANUP(close_fdp)
+    int fd = mkdir(path, 0700) ? -1 : open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+    if (fd < 0 || fchmod(fd, 0777)) return why_errno(why, errno, "make %s", path);
     fs_sync_parent(path);
     return ERR_OK;
+}
+
+static bool is_mount_of_volume(const char *path) {
+    struct stat st;
+    return !lstat(path, &st) && S_ISDIR(st.st_mode) && mounts_has(path);
+}
+
+// The mount outlives the name of its file.
+static bool has_user(const accepted_loss_t *l, const char *folder) {
+    const char *data = arena_printf(l->arena, "%s/" SIZED_VOLUME_MOUNT "/data", folder);
+    struct stat st;
+    return !stat(data, &st) && volume_user_of_inode(data, st.st_ino);
 }
 
 // The path is the volume's folder, the file of a sized volume, or the folder in that file.
@@ -123,10 +139,17 @@ static err_t lose_volume_data(const accepted_loss_t *l, why_t *why) {
                           !volume_folders_is_plain(above) &&
                           (is_missing || (!stat(l->path, &st) && !st.st_size));
     const bool is_folder =
-        is_missing && (is_at(l, root, "/pvc-*") ||
-                       (is_at(l, root, "/pvc-*/" SIZED_VOLUME_MOUNT "/data") && mounts_has(above)));
+        is_missing &&
+        (is_at(l, root, "/pvc-*") ||
+         (is_at(l, root, "/pvc-*/" SIZED_VOLUME_MOUNT "/data") && is_mount_of_volume(above)));
     if (!is_image && !is_folder) return ERR_NOT_FOUND;
     if (volume_folders_check_disk(root, why)) return ERR_IO;
+    if (is_image && has_user(l, above))
+        return why_set(why, ERR_CONFLICT,
+                       "a pod still has the volume's data. Copy them out, and delete that pod");
+    const char *found = arena_printf(l->arena, "%s/lost+found", above);
+    if (is_folder && !is_at(l, root, "/pvc-*") && fs_has_content(found))
+        return why_set(why, ERR_CONFLICT, "a repair has left the volume's files in %s", found);
     err_t err = fs_make_dirs(root, 0700, why);
     if (!err && is_image && fs_is_missing(above)) err = make_folder_for_pods(above, why);
     if (!err && is_image)

@@ -90,6 +90,10 @@ read -ra advice < <(status_says 'disk.img of claim default/data' | accept_words)
 check "the advised command gives a new volume" is_ready four
 check "and holds only once" test ! -e "${image%/*}/start-empty"
 check_empty "which is mounted in place of the old one" ctl exec four -- ls /v
+mv "$image" "$image.away"
+check_text "a file that a pod still uses is not given up" 'a pod still has' "$(troupe w1 accept loss "$image" --data "$WORK/w1/data" 2>&1)"
+mv "$image.away" "$image"; touch "${image%/*}/start-empty" "$WORK/w1/run/volumes/changed"
+check "a consent ends when the file is back" until_true 60 test ! -e "${image%/*}/start-empty"
 cp "$image" "$image.copy"; mv "$image.copy" "$image"
 check "a file that is replaced under a pod is named" until_true 60 status_says 'disk.img was replaced while it was mounted'
 ctl delete pod four > /dev/null; user_of four data
@@ -102,6 +106,8 @@ check "a missing folder in it is not made anew" until_true 60 has_event five 'Fa
 check "and the master names it" until_true 60 status_says 'mount/data of claim default/data is missing'
 on w1 mv "${image%/*}/mount/old" "${image%/*}/mount/lost+found/#12"
 check "files that a repair has moved away are named" until_true 60 has_event five 'FailedMount.*lost\+found'
+check "also by the master" until_true 60 status_says 'files of claim default/data in lost\+found'
+check_text "and are not given up" 'lost\+found' "$(troupe w1 accept loss "${image%/*}/mount/data" --data "$WORK/w1/data" 2>&1)"
 ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: nas}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}'
 user_of six nas; await 60 is_ready six; ctl delete pod six > /dev/null
 nas=$VOLUMES/$(ctl get pvc nas -o 'jsonpath={.spec.volumeName}')
