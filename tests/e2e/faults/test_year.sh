@@ -164,6 +164,8 @@ step_replace() { pick w1 "${MACHINES[@]}"; echo "$PICK"; ctl_on "$(other_than "$
 step_damage() {
     local h file files
     pick "${MASTERS[@]}" "${MACHINES[@]}"; h=$PICK; down "$h"
+    # Weeks lie between two steps. Within one hour, containerd's state would be replaced only once.
+    for file in "$WORK/$h"/data/containerd/damaged-[0-9]*; do [ ! -e "$file" ] || mv "$file" "${file%-*}-$((${file##*-} - 1000000))"; done
     pick 'store/log/0*.seg' 'store/db/*.sst' 'store/db/[CM][UA]*' 'store' 'store/log' 'store/db' 'store/log/spare*' 'pki/[cs]a.*' 'pki/keyring' \
         'pki/front-proxy/*' 'last-start.yaml' 'in-use' 'cluster-uid' 'containerd/*bolt/meta.db' 'containerd/*overlayfs/metadata.db' 'containerd.toml' \
         'cni/*' 'registry/*/*' 'volumes/.claims/*' 'reserve' '../config/machines/*.cert' '../config/data-folders/*' '../config/admin.conf' \
