@@ -232,7 +232,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     if (!err) err = admission_disable(disabled->at, disabled->len, &s->switched_plugins, why);
     const config_strings_t *enabled = &s->args.enabled_plugins;
     if (!err) err = admission_enable(enabled->at, enabled->len, &s->switched_plugins, why);
-    if (!err) err = encryption_start(&s->encryption, s->args.encryption_keys, why);
+    if (!err) err = encryption_start(&s->encryption, &s->args, why);
     if (!err) err = shared_keys_start(me, why);
     if (err) return why_wrap(why, err, "apiserver");
     modules_start(me);

@@ -156,7 +156,7 @@ void gateway_on_command(actor_t *me, const message_t *msg, const void *body) {
     const Audit__Command *command = body;
     Audit__Logged reply = AUDIT__LOGGED__INIT;
     reply.has_policy = g->auditor.policy != NULL;
-    if (reply.has_policy && command->request && command->decision)
+    if (g->auditor.log && command->request && command->decision)
         write_command(me, &g->auditor, command);
     actor_reply(me, msg, &reply.base);
 }

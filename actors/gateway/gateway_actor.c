@@ -174,13 +174,15 @@ static bool awaits_api(actor_t *me) {
     return true;
 }
 
-// A port that is in use must not end the process, which may hold the store too.
+// A port or an audit log that cannot be opened must not end the process, which may hold the store.
 static void try_listen(actor_t *me) {
-    const gateway_state_t *g = actor_state(me);
+    gateway_state_t *g = actor_state(me);
+    const line_log_options_t log = {g->args.audit_log, g->args.audit_log_bytes,
+                                    g->args.audit_log_files};
     why_t why;
     if (awaits_api(me)) return;
     *(int64_t *)gateway_module_state(me, &listener_module) = 0; // from here on it counts ticks
-    if (gateway_listen(me, &why)) {
+    if (auditor_open_log(&g->auditor, &log, &why) || gateway_listen(me, &why)) {
         log_warn("gateway", "Kubernetes' HTTPS API is not served: %s; trying again", why.text);
         actor_timer(me, gateway_tag(&listener_module, TIMER_LISTEN), LISTEN_RETRY_MS);
         return;
@@ -232,9 +234,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     if (!err) err = jwt_key_open(g->args.pki_dir, &g->token_key, why);
     for (size_t i = 0; !err && i < LENGTH_OF(modules); i++)
         if (modules[i]->start) err = modules[i]->start(me, why);
-    const line_log_options_t log = {g->args.audit_log, g->args.audit_log_bytes,
-                                    g->args.audit_log_files};
-    if (!err) err = auditor_open(&g->auditor, g->args.audit_policy, &log, why);
+    if (!err) err = auditor_read_policy(&g->auditor, g->args.audit_policy, why);
     if (err) return why_wrap(why, err, "gateway");
     informers_start(&g->informers, me);
     try_listen(me);

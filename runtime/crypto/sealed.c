@@ -146,6 +146,12 @@ sealed_keys_t *sealed_keys_join(const sealed_keys_t *of_file, const Keys__Keyrin
     return keys;
 }
 
+void sealed_keys_add(sealed_keys_t *keys, sealed_keys_t **more) {
+    for (size_t i = 0; keys && *more && i < (*more)->all.len; i++)
+        if (!has_key(keys, &(*more)->all.at[i])) vec_push(&keys->all, (*more)->all.at[i]);
+    sealed_keys_destroy(more);
+}
+
 void sealed_keys_destroy(sealed_keys_t **keys) {
     sealed_keys_t *k = x_steal(keys);
     if (!k) return;

@@ -25,6 +25,9 @@ bool sealed_text_is_valid(const char *text);                // as the content of
 // Returns the keys of both, or NULL if there are none. The active key of the keyring seals, if
 // there is one. Both arguments may be NULL.
 sealed_keys_t *sealed_keys_join(const sealed_keys_t *of_file, const Keys__Keyring *ring) MUST_USE;
+// Adds the keys of `more` behind those of `keys`. `more` is taken, and either may be NULL; without
+// `keys` nothing is added.
+void sealed_keys_add(sealed_keys_t *keys, sealed_keys_t **more);
 void sealed_keys_destroy(sealed_keys_t **keys);
 const char *sealed_keys_first(const sealed_keys_t *keys); // its name
 

@@ -186,7 +186,7 @@ static bool lacks_key(actor_t *me, const Store__KeyValue *kv) {
     log_error("apiserver", "%s", problem);
     shared_keys_note_missing(me, problem);
     leave(me);
-    encryption_read_again(&s->encryption, s->args.encryption_keys);
+    encryption_read_again(&s->encryption, &s->args);
     feed->phase = FEED_STARTS;
     actor_timer(me, module_tag(MODULE_FEED, TIMER_RETRY), FEED_KEY_RETRY_MS);
     return true;

@@ -19,6 +19,7 @@ typedef struct {
     config_strings_t audiences;  // of the API, beside JWT_ISSUER
     const char *hashes_file;     // has the hashes of this master's settings; may be NULL
     const char *encryption_keys; // file of keys for stored Secrets; NULL, "": not encrypted
+    const char *shared_keys;     // the cluster's file, which may be missing; its keys decrypt, too
     const scheme_t *scheme;      // kinds at start; NULL: the compiled ones
     bool without_first_objects;  // do not make the namespaces and the kubernetes service
     config_strings_t disabled_plugins, enabled_plugins; // names of admission plugins

@@ -14,17 +14,27 @@ static void join_keys(encryption_t *x) {
     x->keys = sealed_keys_join(x->of_file, x->ring);
 }
 
-err_t encryption_start(encryption_t *x, const char *path, why_t *why) {
-    err_t err = is_empty(path) ? ERR_OK : sealed_keys_read(path, &x->of_file, why);
+// Another master may encrypt with a key of the cluster that this master's own file lacks.
+static err_t read_files(const apiserver_args_t *args, sealed_keys_t **ret_keys, why_t *why) {
+    sealed_keys_t *shared = NULL;
+    if (is_empty(args->encryption_keys)) return ERR_OK;
+    const err_t err = sealed_keys_read(args->encryption_keys, ret_keys, why);
+    if (!err && !is_empty(args->shared_keys) && !sealed_keys_read(args->shared_keys, &shared, NULL))
+        sealed_keys_add(*ret_keys, &shared);
+    return err;
+}
+
+err_t encryption_start(encryption_t *x, const apiserver_args_t *args, why_t *why) {
+    err_t err = read_files(args, &x->of_file, why);
     join_keys(x);
     x->changes++;
     return err;
 }
 
-void encryption_read_again(encryption_t *x, const char *path) {
+void encryption_read_again(encryption_t *x, const apiserver_args_t *args) {
     sealed_keys_t *keys = NULL;
     why_t why;
-    if (is_empty(path) || sealed_keys_read(path, &keys, &why)) return;
+    if (read_files(args, &keys, &why) || !keys) return;
     sealed_keys_destroy(&x->of_file);
     x->of_file = keys;
     x->changes++;

@@ -8,6 +8,7 @@
 // active key.
 #pragma once
 #include "actors/apiserver/cache/keys.h"
+#include "actors/apiserver/server/args.h"
 #include "runtime/actor/kit.h"
 #include "runtime/base/map.h"
 #include "runtime/crypto/sealed.h"
@@ -21,10 +22,9 @@ typedef struct {
     uint64_t changes;          // counts the times that the first key may have changed
 } encryption_t;
 
-err_t encryption_start(encryption_t *x, const char *path,
-                       why_t *why) MUST_USE;                   // path NULL, "": no keys
-void encryption_forget(encryption_t *x);                       // before a new load
-void encryption_read_again(encryption_t *x, const char *path); // a key may have been added
+err_t encryption_start(encryption_t *x, const apiserver_args_t *args, why_t *why) MUST_USE;
+void encryption_forget(encryption_t *x);                                   // before a new load
+void encryption_read_again(encryption_t *x, const apiserver_args_t *args); // a key may be new
 void encryption_stop(encryption_t *x);
 // `ring` is borrowed until the next call. The keyring before it must still be valid.
 void encryption_set_keyring(actor_t *me, const Keys__Keyring *ring);

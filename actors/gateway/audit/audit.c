@@ -14,10 +14,12 @@ static err_t read_policy(auditor_t *a, const char *path, why_t *why) {
     return err ? err : audit_policy_parse(&a->arena, path, text_str(&text), &a->policy, NULL, why);
 }
 
-err_t auditor_open(auditor_t *a, const char *policy, const line_log_options_t *log, why_t *why) {
-    if (is_empty(policy)) return ERR_OK;
-    err_t err = read_policy(a, policy, why);
-    return err ? err : line_log_open(log, &a->log, why);
+err_t auditor_read_policy(auditor_t *a, const char *policy, why_t *why) {
+    return is_empty(policy) ? ERR_OK : read_policy(a, policy, why);
+}
+
+err_t auditor_open_log(auditor_t *a, const line_log_options_t *log, why_t *why) {
+    return a->policy && !a->log ? line_log_open(log, &a->log, why) : ERR_OK;
 }
 
 void auditor_close(auditor_t *a) {

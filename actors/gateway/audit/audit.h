@@ -41,8 +41,9 @@ typedef struct {
     const Meta__Status *status;
 } audit_t;
 
-err_t auditor_open(auditor_t *a, const char *policy, const line_log_options_t *log,
-                   why_t *why) MUST_USE;
+err_t auditor_read_policy(auditor_t *a, const char *policy, why_t *why) MUST_USE; // "": none
+// Does nothing without a policy, or if the log is open.
+err_t auditor_open_log(auditor_t *a, const line_log_options_t *log, why_t *why) MUST_USE;
 void auditor_close(auditor_t *a);
 
 // Returns an audit in the arena, with a new id. Call audit_done at its end.

@@ -1,9 +1,20 @@
 #include "cli/troupe/backup/backup_secrets.h"
 #include "actors/apiserver/cache/keys.h"
 #include "cli/troupe/backup/backup_files.h"
+#include "cli/troupe/masters/shared_settings.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/sealed.h"
 #include "store/snapshot.h"
+
+static sealed_keys_t *shared_keys_of(arena_t *arena, const Store__SnapshotChunk *machine) {
+    const Store__SnapshotFile *file = backup_file(machine, BACKUP_SHARED_FILE);
+    node_t *values;
+    if (!file || node_parse_json(arena, (const char *)file->data.data, file->data.len, SIZE_MAX,
+                                 &values, NULL))
+        return NULL;
+    const char *text = or_empty(node_get_str(values, SHARED_SETTINGS_KEYS));
+    return sealed_keys_parse((bytes_t){(const uint8_t *)text, strlen(text)});
+}
 
 sealed_keys_t *backup_secrets_keys(arena_t *arena, const Store__SnapshotChunk *machine) {
     if (!machine->origin) return NULL; // a snapshot
@@ -14,6 +25,8 @@ sealed_keys_t *backup_secrets_keys(arena_t *arena, const Store__SnapshotChunk *m
         ring = NULL;
     sealed_keys_t *of_file =
         own ? sealed_keys_parse((bytes_t){own->data.data, own->data.len}) : NULL;
+    sealed_keys_t *shared = shared_keys_of(arena, machine);
+    sealed_keys_add(of_file, &shared);
     sealed_keys_t *keys = sealed_keys_join(of_file, ring);
     sealed_keys_destroy(&of_file);
     return keys;

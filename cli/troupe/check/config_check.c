@@ -20,6 +20,7 @@
 #include "cli/troupe/topology/role.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/log.h"
+#include "runtime/crypto/pki.h"
 #include "runtime/crypto/sealed.h"
 #include "runtime/format/ip.h"
 #include "runtime/io/path_probe.h"
@@ -167,11 +168,19 @@ static void check_dns(config_checker_t *c, const checked_actor_t *a) {
     check_readable(c, place_of(c, a, "resolvConf"));
 }
 
+static void check_client_ca(config_checker_t *c, config_place_t at) {
+    text_t pem;
+    if (at.node && *at.node->text && !path_probe(at.node->text, NULL) &&
+        !typed_file_read(c->arena, at.node->text, &pem, NULL) && !pki_ends_wall_ms(pem.at, pem.len))
+        report(&c->found.warnings, at, "%s has no readable certificate", at.node->text);
+}
+
 static void check_gateway(config_checker_t *c, const checked_actor_t *a) {
     check_own_address(c, place_of(c, a, "address"));
     check_named_file(c, place_of(c, a, "tokenFile"), check_tokens);
     check_named_file(c, place_of(c, a, "authenticationConfig"), check_authentication);
     check_named_file(c, place_of(c, a, "auditPolicy"), check_audit_policy);
+    check_client_ca(c, place_of(c, a, "clientCAFile"));
     (void)warn_of_hang(c, place_of(c, a, "auditLog"));
 }
 

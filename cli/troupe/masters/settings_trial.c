@@ -7,8 +7,11 @@
 #include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/path_probe.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/link/machine_links.h"
+#include <sys/stat.h>
+#include <unistd.h>
 
 #define TRIAL_FOLDER SETTINGS_SHARED_FOLDER "/trial"
 
@@ -27,12 +30,20 @@ const char *settings_trial_check_port(arena_t *arena, const topology_t *t, int64
     const char *in_use = shared_settings_port(shared_settings_published(arena, &running));
     const char *text = arena_printf(arena, "%lld", (long long)port);
     text_t taken = {.arena = arena};
+    if (port <= 0) return SHARED_SETTINGS_PORT ": choose a number from 1 to 65535";
     if (!streq(text, in_use)) requirements_port_here(&taken, text);
     if (!taken.len && port != MACHINES_PORT && port != MASTERS_PORT &&
         !(node && port == kubelet_args_filled(arena, node, t->vars.node).port))
         return NULL;
     return arena_printf(arena, SHARED_SETTINGS_PORT ": Troupe or another program has the port %s",
                         text);
+}
+
+static bool can_have_file(arena_t *arena, const char *path) {
+    const char *name = strrchr(path, '/');
+    struct stat st;
+    if (!stat(path, &st)) return !S_ISDIR(st.st_mode);
+    return !name || !access(arena_strndup(arena, path, (size_t)(name + 1 - path)), W_OK);
 }
 
 static const char *find_obstacles(void *arg, const node_t *values) {
@@ -43,6 +54,9 @@ static const char *find_obstacles(void *arg, const node_t *values) {
     if (!trial->err) trial->err = shared_settings_store(&t->vars, text_str(&json), trial->why);
     config_findings_t found = config_check(trial->arena, t);
     const gateway_args_t *api = role_first_args("gateway", t, trial->arena);
+    if (api && !is_empty(api->audit_policy) && !is_empty(api->audit_log) &&
+        !path_probe(api->audit_log, NULL) && !can_have_file(trial->arena, api->audit_log))
+        text_addf(&found.errors, "auditLog: %s cannot be written\n", api->audit_log);
     if (api && api->port)
         text_add(&found.errors, or_empty(settings_trial_check_port(trial->arena, t, api->port)));
     (void)!tree_remove(arena_printf(trial->arena, "%s/" TRIAL_FOLDER, t->vars.data),
@@ -62,8 +76,8 @@ err_t settings_trial_take(arena_t *arena, const topology_t *t, const char **ret_
         return shared_settings_sync(&t->vars, why);
     trial.topology.vars.shared_folder = TRIAL_FOLDER;
     const settings_choice_t choice = settings_choose(arena, former, wanted, find_obstacles, &trial);
-    if (trial.err) return trial.err;
-    *ret_refusal = choice.refusal;
+    *ret_refusal = trial.err ? arena_strdup(arena, why->text) : choice.refusal;
+    if (trial.err) return ERR_OK; // a full disk must not stop a start
     node_write_json(choice.values, &json);
     return shared_settings_store(&t->vars, text_str(&json), why);
 }

@@ -36,13 +36,14 @@ static err_t write_text(arena_t *arena, const topology_vars_t *vars, const char 
 // ---- the cluster's values -----------------------------------------------------------------------
 #define LOST_KEY "lost"
 
-// Returns what follows that name in these lines, or NULL.
+// Returns what follows that name in these lines, or NULL. A key wins over the word LOST_KEY.
 static const char *key_named(arena_t *arena, const char *keys, const char *name, size_t len) {
     typed_lines_t lines = {.rest = arena_strdup(arena, keys)};
-    for (const char *line; (line = typed_lines_next(&lines));)
+    const char *key = NULL;
+    for (const char *line; (!key || streq(key, LOST_KEY)) && (line = typed_lines_next(&lines));)
         if (strcspn(line, " \t") == len && !strncmp(line, name, len))
-            return line + len + strspn(line + len, " \t");
-    return NULL;
+            key = line + len + strspn(line + len, " \t");
+    return key;
 }
 
 // Stored Secrets and backups may need a key that the new text lacks. Only the first line encrypts.
@@ -50,9 +51,11 @@ static const char *with_keys_of(arena_t *arena, const char *text, const char *ol
     typed_lines_t lines = {.rest = arena_strdup(arena, old)};
     text_t all = {.arena = arena};
     text_addf(&all, "%s%s", text, has_suffix(text, "\n") ? "" : "\n");
-    for (const char *line; (line = typed_lines_next(&lines));)
-        if (strpbrk(line, " \t") && !key_named(arena, text, line, strcspn(line, " \t")))
+    for (const char *line; (line = typed_lines_next(&lines));) {
+        const char *key = key_named(arena, text, line, strcspn(line, " \t"));
+        if (strpbrk(line, " \t") && (!key || (streq(key, LOST_KEY) && !has_suffix(line, LOST_KEY))))
             text_addf(&all, "%s\n", line);
+    }
     return text_str(&all);
 }
 

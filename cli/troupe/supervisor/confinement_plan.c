@@ -103,6 +103,7 @@ static void add_apiserver(confinement_needs_t *n, const void *args) {
     const apiserver_args_t *a = args;
     need_folder(n, a->pki_dir, JAIL_KEYS);
     need_file(n, a->encryption_keys);
+    need_file(n, a->shared_keys);
     need_file(n, a->hashes_file);
 }
 

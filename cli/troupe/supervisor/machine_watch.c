@@ -1,6 +1,7 @@
 #include "cli/troupe/supervisor/machine_watch.h"
 #include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/closed_master.h"
+#include "cli/troupe/check/config_check.h"
 #include "cli/troupe/masters/settings_trial.h"
 #include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/record/data_record.h"
@@ -55,6 +56,7 @@ struct machine_watch {
     int64_t start_check_ms;         // when the files that a start needs are checked again
     int64_t settings_ms;            // when the processes restart for new settings; 0: never
     bool would_not_start, refuses_settings;
+    bool owes_restart;             // for values that are in cluster.json already
     int64_t clock_offset_ms;       // wall clock minus monotonic clock, at the last look
     int64_t keyring_changed_ns;    // of its file; 0: there is none
     int64_t last_start_changed_ns; // the same
@@ -184,6 +186,23 @@ static int64_t own_turn_ms(const topology_t *t) {
     return wait_ms;
 }
 
+static err_t check_files(const topology_t *t, why_t *why) {
+    CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", t->vars.data);
+    if (path_probe(volumes, NULL)) return ERR_OK;
+    const bool is_refused = data_record_check_files(t, why) || data_place_check(&t->vars, why) ||
+                            last_start_check(t->vars.data, why) || topology_check_own_key(t, why);
+    return is_refused ? ERR_CONFLICT : ERR_OK;
+}
+
+// All masters restart for a new value, so a mistake in their own files could stop the cluster.
+static const char *find_obstacle_to_restart(arena_t *arena, const machine_watch_t *w) {
+    why_t why;
+    if (!config_check_start(*w->topology_file, &w->topology->vars, 0, &why) &&
+        !check_files(w->topology, &why))
+        return NULL;
+    return arena_printf(arena, "this master would not start again: %s", why.text);
+}
+
 static void report_refusal(machine_watch_t *w, const char *refusal) {
     if (refusal && !w->refuses_settings)
         log_warn("troupe", "a new setting of the cluster is not in use: %s", refusal);
@@ -209,10 +228,13 @@ static bool has_new_settings(machine_watch_t *w, bool has_rotated, int64_t now_m
     const char *before = stored_settings(&arena, t), *refusal;
     why_t why;
     if (settings_trial_take(&arena, t, &refusal, &why)) refusal = why.text;
-    report_refusal(w, refusal);
-    w->settings_ms = refusal ? now_ms + CLOCK_CHECK_MS : 0;
-    if (refusal && streq(before, stored_settings(&arena, t))) return false;
-    return shared_settings_are_outdated(t);
+    w->owes_restart |= !refusal || !streq(before, stored_settings(&arena, t));
+    const bool is_due = w->owes_restart && shared_settings_are_outdated(t);
+    const char *obstacle = is_due ? find_obstacle_to_restart(&arena, w) : NULL;
+    w->owes_restart = obstacle;
+    report_refusal(w, obstacle ? obstacle : refusal);
+    w->settings_ms = w->refuses_settings ? now_ms + CLOCK_CHECK_MS : 0;
+    return is_due && !obstacle;
 }
 
 static bool is_closed(const machine_watch_t *w) {
@@ -290,12 +312,8 @@ static bool has_new_disk(machine_watch_t *w) {
 static void check_next_start(machine_watch_t *w, int64_t now_ms) {
     const topology_vars_t *vars = &w->topology->vars;
     if (now_ms < w->start_check_ms) return;
-    CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", vars->data);
     why_t why;
-    const bool is_refused =
-        !path_probe(volumes, NULL) &&
-        (data_record_check_files(w->topology, &why) || data_place_check(vars, &why) ||
-         last_start_check(vars->data, &why) || topology_check_own_key(w->topology, &why));
+    const bool is_refused = check_files(w->topology, &why);
     if (is_refused && !w->would_not_start)
         log_warn("troupe", "this machine would not start again: %s", why.text);
     if (is_refused != w->would_not_start) run_reports_set(vars->run, NO_RESTART_FILE, is_refused);

@@ -36,6 +36,7 @@ static void find_settings(const topology_t *t, const char *name, arena_t *arena,
 
 static void find_hashes(const topology_t *t, const char *name, arena_t *arena, void *args) {
     ((apiserver_args_t *)args)->hashes_file = settings_file_of(t, arena, SETTINGS_HASHES_FILE);
+    ((apiserver_args_t *)args)->shared_keys = settings_file_of(t, arena, "encryptionKeys");
 }
 
 static void find_data_dir(const topology_t *t, const char *name, arena_t *arena, void *args) {

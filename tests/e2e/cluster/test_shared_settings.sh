@@ -62,7 +62,9 @@ echo 'rules: [{level: Loud}]' > "$WORK/bad.yaml"
 check_text "so is a wrong one" 'nothing was changed' "$(t m2 config set "auditPolicy=$WORK/bad.yaml")"
 check_text "and a wrong value" 'nothing was changed' "$(t m2 config set nodePortRange=many)"
 check_text "and an unknown plugin" 'nothing was changed.*PodNodeSelector' "$(t m2 config set enabledAdmissionPlugins=PodNodeSelector)"
-for port in 6440 6441 10250; do check_text "and the port $port for the API" 'nothing was changed: apiPort' "$(t m2 config set apiPort=$port)"; done
+echo '-----BEGIN CERTIFICATE-----' > "$WORK/bad.pem"
+check_text "and a damaged CA" 'nothing was changed.*no readable certificate' "$(t m2 config set "clientCAFile=$WORK/bad.pem")"
+for port in 0 6440 6441 10250; do check_text "and the port $port for the API" 'nothing was changed: apiPort' "$(t m2 config set apiPort=$port)"; done
 echo 'apiPort: 10250' > "$own/config.yaml"
 check_text "also from a master's file" 'nothing was changed: apiPort' "$(t m1 config share)"
 echo '{}' > "$own/config.yaml"
@@ -99,6 +101,27 @@ check "and can take the value back" until_true 60 t m2 config set apiPort=
 check "all serve at the former port" until_true 60 all_answer 200 third
 check "the report ends" until_true 60 eval 'agree && ! refuses'
 rm "$WORK/port-taken"
+
+echo 'maxPods: 5O' > "$WORK/m2/config/config.yaml"
+check "a value is set while m2 has a mistake in its own file" until_true 30 t m1 config set certSANs=fourth.example
+check "m2 does not restart, and status says so" until_true 60 eval 'has_name m1 fourth.example && refuses && all_answer 200 third'
+mkdir "$WORK/audit"; cp -p "$WORK/m2/data/settings/encryptionKeys" "$WORK/m2.keys"
+printf '%s\n' "auditLog: $WORK/audit/log" "encryptionKeys: $WORK/m2.keys" > "$WORK/m2/config/config.yaml"
+check "it restarts once that is corrected" until_true 120 has_name m2 fourth.example
+
+{ new_key key3; echo 'key2 lost'; } > "$WORK/keys.txt"
+check "a new key is set while m2 has its own file" until_true 30 t m1 config set "encryptionKeys=$WORK/keys.txt"
+await 60 eval 't m1 status | grep "different settings: encryptionKeys"'
+await 30 ctl create secret generic newest --from-literal a=b
+check "both read all Secrets, also those of a key that is called lost" until_true 90 eval 'all_read newest && all_read late'
+check "m2 makes a backup" until_true 30 t m2 backup "$WORK/m2.backup"
+
+rm -r "$WORK/audit"; kill_actors m2
+check "without its audit log, m2 serves no HTTPS" until_true 60 eval '[ "$(code m2 third)" = 000 ] && t m2 status | grep -i "not served\|HTTPS"'
+check "but its store goes on" until_true 60 ctl create configmap both-vote
+mkdir "$WORK/audit"
+check "and it serves when the folder is back" until_true 60 all_answer 200 third
+echo '{}' > "$WORK/m2/config/config.yaml"; restart m2 > /dev/null
 
 down_m2() { troupe m2 down --run-dir "$WORK/m2/run" > /dev/null; }
 echo '{kind: Gateway, address: 0.0.0.0}' > "$WORK/m2/config/gateway.yaml"; restart m2 > /dev/null; down_m2; mv "$WORK/m2/config/gateway.yaml" "$WORK"
