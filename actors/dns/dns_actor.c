@@ -10,6 +10,7 @@
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
+#include "runtime/client/network_follow.h"
 #include "runtime/confine/keeper_ops.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
@@ -30,6 +31,7 @@ enum {
     TAG_CONNECTIONS,
     TAG_HOLD,
     TAG_FLOODS,
+    TAG_SETTINGS,
     PUBLISH_MS = 2 * 1000,  // between two attempts
     DELETED_MS = 60 * 1000, // so long an administrator has to install another one in its place
     OPEN_MS = 5 * 1000,
@@ -53,7 +55,8 @@ typedef struct {
     dns_work_shares_t work;
     dns_floods_t floods;
     informers_t informers;
-    informer_t *services, *slices, *spaces, *config;
+    informer_t *services, *slices, *spaces, *config, *settings;
+    network_held_t held;
     dns_zone_t zone;
     bool is_changed; // the Service may be another one
     bool is_deleted; // the Service, just now
@@ -275,8 +278,12 @@ static void close_socket(actor_t *me, int *fd) {
     close(x_steal_fd(fd));
 }
 
+static int32_t endpoint_port(const dns_t *self) {
+    return node_dns_endpoint_port(self->held.settings.service_mode);
+}
+
 static uint16_t own_port(const dns_t *self) {
-    return self->args->has_proxy ? NODE_DNS_PORT : DNS_PORT;
+    return self->args->has_proxy ? NODE_DNS_PORT : (uint16_t)endpoint_port(self);
 }
 
 static err_t open_socket(actor_t *me, const char *ip, int type, int *ret_fd, why_t *why) {
@@ -379,6 +386,10 @@ static void on_config(void *arg, const record_t *was, const record_t *is) {
     vec_reset(&self->routes);
 }
 
+static void on_settings(void *arg, const record_t *was, const record_t *is) {
+    ((dns_t *)arg)->is_changed = true;
+}
+
 static void on_message(actor_t *me, const message_t *msg, const void *body) {
     dns_t *self = actor_state(me);
     if (informers_handle(&self->informers, me, msg, body)) return;
@@ -402,6 +413,15 @@ static void choose_address(actor_t *me, dns_t *self) {
         set_address(me, self, is_there && !is_own ? "" : self->service_ip);
 }
 
+static void follow_settings(actor_t *me, dns_t *self) {
+    const uint16_t port = own_port(self);
+    (void)network_follow_held(&self->held, self->settings);
+    if (own_port(self) == port) return;
+    close_socket(me, &self->udp);
+    close_socket(me, &self->tcp);
+    open_sockets(me, self);
+}
+
 static void settle(actor_t *me) {
     dns_t *self = actor_state(me);
     if (!self->zone.is_synced) {
@@ -411,16 +431,19 @@ static void settle(actor_t *me) {
         if (self->zone.is_synced) begin_to_serve(me, self);
     }
     if (!self->zone.is_synced || !self->is_changed) return;
-    self->is_changed = false;
+    // Without the settings, the port of the Endpoints is not known.
+    const bool has_settings = network_follow_is_known(self->settings);
+    self->is_changed = !has_settings;
+    follow_settings(me, self);
     choose_address(me, self);
     if (self->is_deleted) {
         self->is_deleted = false;
         self->is_publishing = true;
         actor_timer(me, TAG_PUBLISH, DELETED_MS);
     }
-    if (self->is_publishing) return;
-    self->is_publishing =
-        dns_service_publish(me, &self->zone.names, self->is_usual_taken, TAG_PUBLISH);
+    if (self->is_publishing || !has_settings) return;
+    self->is_publishing = dns_service_publish(me, &self->zone.names, self->is_usual_taken,
+                                              endpoint_port(self), TAG_PUBLISH);
     if (self->is_publishing) actor_timer(me, TAG_PUBLISH, PUBLISH_MS);
 }
 
@@ -481,6 +504,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                (informer_spec_t){&configmap_kind, .namespace_ = "kube-system",
                                  .field_selector = "metadata.name=kube-dns", .tag = TAG_CONFIG},
                on_config);
+    self->settings = follow(self, network_follow_spec(TAG_SETTINGS), on_settings);
     self->lookups = dns_lookups_new(me, TAG_LOOKUPS, found, me);
     self->connections = dns_connections_new(me, TAG_CONNECTIONS, asked, me);
     snprintf(self->address, sizeof self->address, "%s",

@@ -3,12 +3,13 @@
 #include "runtime/client/api_client.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/io/node_dns.h"
 
 // The usual address is the tenth of the range, of which default/kubernetes has the first.
 enum { USUAL_OFFSET = 9 };
 #define PORTS                                     \
-    "[{'name':'dns','port':53,'protocol':'UDP'}," \
-    "{'name':'dns-tcp','port':53,'protocol':'TCP'}]"
+    "[{'name':'dns','port':%d,'protocol':'UDP'}," \
+    "{'name':'dns-tcp','port':%d,'protocol':'TCP'}]"
 #define METADATA                                                         \
     "'metadata':{'name':'kube-dns','namespace':'kube-system','labels':{" \
     "'k8s-app':'kube-dns','kubernetes.io/cluster-service':'true'}}"
@@ -40,30 +41,39 @@ static void create(actor_t *me, const kind_t *k, const char *json, uint64_t tag)
     api_create(me, k, object, tag);
 }
 
-static bool has_endpoint(const dns_names_t *names, const char *ip) {
-    for (const dns_link_t *at = map_get(&names->endpoints, ip); at; at = at->next)
-        for (const dns_link_t *own = map_get(&names->of_services, DNS_SERVICE); own;
-             own = own->next)
-            if (own->slice == at->slice) return true;
+static bool has_port(const Discovery__EndpointSlice *slice, int32_t port) {
+    for (size_t i = 0; i < slice->n_ports; i++)
+        if (slice->ports[i]->port == port) return true;
     return false;
 }
 
-bool dns_service_publish(actor_t *me, const dns_names_t *names, bool is_usual_taken, uint64_t tag) {
+static bool has_endpoint(const dns_names_t *names, const char *ip, int32_t port) {
+    for (const dns_link_t *at = map_get(&names->endpoints, ip); at; at = at->next)
+        for (const dns_link_t *own = map_get(&names->of_services, DNS_SERVICE); own;
+             own = own->next)
+            if (own->slice == at->slice && has_port(at->slice, port)) return true;
+    return false;
+}
+
+bool dns_service_publish(actor_t *me, const dns_names_t *names, bool is_usual_taken, int32_t port,
+                         uint64_t tag) {
     arena_t *arena = actor_arena(me);
     if (!map_get(&names->services, DNS_SERVICE)) {
         const char *ip = is_usual_taken ? "" : usual_address(arena, names);
         create(me, &service_kind,
-               json_printf(arena, "{" METADATA ",'spec':{'clusterIP':'%s','ports':" PORTS "}}", ip),
+               json_printf(arena, "{" METADATA ",'spec':{'clusterIP':'%s','ports':" PORTS "}}", ip,
+                           NODE_DNS_ASKED_PORT, NODE_DNS_ASKED_PORT),
                tag);
         return true;
     }
     bool is_own;
     const char *ip = dns_service_address(names, &is_own);
-    if (!*ip || !is_own || has_endpoint(names, ip)) return false;
+    if (!*ip || !is_own || has_endpoint(names, ip, port)) return false;
     // Without endpoints the proxies reject what the nodes themselves ask. One of the two requests
     // fails: the object is there already, or not yet.
     const char *subsets =
-        json_printf(arena, "'subsets':[{'addresses':[{'ip':'%s'}],'ports':" PORTS "}]", ip);
+        json_printf(arena, "'subsets':[{'addresses':[{'ip':'%s'}],'ports':" PORTS "}]", ip, port,
+                    port);
     create(me, &endpoints_kind, json_printf(arena, "{" METADATA ",%s}", subsets), 0);
     api_patch(me, &endpoints_kind, "kube-system", "kube-dns", NULL, API__PATCH__TYPE__MERGE,
               arena_printf(arena, "{%s}", subsets), 0, 0);

@@ -578,16 +578,6 @@ static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {
     return is_slow ? &slow : NULL;
 }
 
-// Only a rule leads from port 53 to the port of the node's DNS server.
-static const host_finding_t *find_unreachable_dns(const proxy_t *self) {
-    static const host_finding_t unreachable = {
-        .name = "DnsUnreachable",
-        .severity = HOST_WARNING,
-        .message = "with services=off, pods cannot reach the DNS server of Troupe",
-        .cure = "install CoreDNS as the Service kube-dns in kube-system"};
-    return self->is_off && !is_empty(self->dns_ip) ? &unreachable : NULL;
-}
-
 static void on_check(actor_t *me, const message_t *msg, const void *body) {
     proxy_t *self = actor_state(me);
     const Node__NetworkCheck *request = body;
@@ -595,8 +585,7 @@ static void on_check(actor_t *me, const message_t *msg, const void *body) {
     const host_finding_t *failure = self->iptables[0].program.problem;
     const host_finding_t *const problems[] = {failure ? failure : find_slow_write(me, self),
                                               self->iptables[1].program.problem,
-                                              self->nft.program.problem, self->routes.problem,
-                                              find_unreachable_dns(self)};
+                                              self->nft.program.problem, self->routes.problem};
     arena_t *arena = actor_arena(me);
     Node__NetworkCheckReply reply = {
         .base.descriptor = &node__network_check_reply__descriptor,

@@ -199,8 +199,6 @@ PROBLEM_ROW(DISK_UNFIT, "DiskUnfit", ERROR, "node",
 PROBLEM_ROW(DNS_PORT_IN_USE, "DnsPortInUse", WARNING, "node",
             "another program has port 6453, which the DNS server needs",
             "Stop that program.")
-PROBLEM_ROW(DNS_UNREACHABLE, "DnsUnreachable", WARNING, "node",
-            "with services=off, pods cannot reach Troupe's DNS server", "Install CoreDNS.")
 PROBLEM_ROW(FIREWALL_BLOCKS, "FirewallBlocks", WARNING, "node",
             "a firewall blocks the port of the API or of the tunnel for other nodes, or drops "
             "packets of pods or of virtual machines",

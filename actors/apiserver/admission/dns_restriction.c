@@ -6,9 +6,9 @@
 #include "actors/apiserver/admission/plugins.h"
 #include "runtime/api/check.h"
 #include "runtime/base/text.h"
+#include "runtime/io/node_dns.h"
 
 #define DNS_NAME "kube-dns"
-enum { DNS_PORT = 53 };
 
 static bool is_plain_metadata(const Meta__ObjectMeta *meta) {
     for (size_t i = 0; i < meta->n_labels; i++) {
@@ -29,17 +29,18 @@ static bool is_same_metadata(const Meta__ObjectMeta *a, const Meta__ObjectMeta *
 static bool is_plain_service(const Core__ServiceSpec *spec) {
     if (!spec || spec->n_selector || spec->n_externalips || !spec->n_ports) return false;
     for (size_t i = 0; i < spec->n_ports; i++)
-        if (spec->ports[i]->port != DNS_PORT) return false;
+        if (spec->ports[i]->port != NODE_DNS_ASKED_PORT) return false;
     return (is_empty(spec->type) || streq(spec->type, "ClusterIP")) &&
            !streq(or_empty(spec->clusterip), "None");
 }
 
-static bool leads_to_service(const Core__Endpoints *endpoints, const Core__Service *service) {
+static bool leads_to_service(const Core__Endpoints *endpoints, const Core__Service *service,
+                             int32_t port) {
     if (!service || !service->spec || service->spec->n_selector || endpoints->n_subsets != 1)
         return false;
     const Core__EndpointSubset *subset = endpoints->subsets[0];
     for (size_t i = 0; i < subset->n_ports; i++)
-        if (subset->ports[i]->port != DNS_PORT) return false;
+        if (subset->ports[i]->port != port) return false;
     return subset->n_ports && subset->n_addresses == 1 && !subset->n_notreadyaddresses &&
            streq(or_empty(subset->addresses[0]->ip), or_empty(service->spec->clusterip));
 }
@@ -59,8 +60,13 @@ bool dns_restriction_check(deciding_t *d) {
         return is_plain_service(((const Core__Service *)d->obj)->spec) ||
                plugin_forbid(d, "the DNS server of a node can only create a ClusterIP Service "
                                 "for port 53, without a selector");
+    const network_settings_t settings = network_settings_of(
+        decide_find(d, &configmap_kind, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME));
     return leads_to_service((const Core__Endpoints *)d->obj,
-                            decide_find(d, &service_kind, r->ns, DNS_NAME)) ||
-           plugin_forbid(d, "the DNS server of a node can only point " DNS_NAME
-                            " at port 53 of the Service's own address");
+                            decide_find(d, &service_kind, r->ns, DNS_NAME),
+                            node_dns_endpoint_port(settings.service_mode)) ||
+           plugin_forbid(d,
+                         "the DNS server of a node can only point " DNS_NAME
+                         " at the Service's own address, with the port that the setting services "
+                         "requires");
 }

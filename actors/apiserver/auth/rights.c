@@ -115,6 +115,8 @@ static const binding_t bindings[] = {
      LENGTH_OF(machines_timeouts_rules)},
     {"system:dns", NULL, BIND(dns_rules)},
     {"system:dns", NULL, "kube-system", dns_service_rules, LENGTH_OF(dns_service_rules)},
+    {"system:dns", NULL, NETWORK_SETTINGS_NAMESPACE, network_settings_rules,
+     LENGTH_OF(network_settings_rules)},
     {"system:process", NULL, BIND(process_rules)},
     {"system:chaos", NULL, BIND(chaos_rules)},
     {"system:gateway", NULL, BIND(gateway_rules)},

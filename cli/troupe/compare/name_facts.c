@@ -4,8 +4,8 @@
 
 enum { ENDPOINTS_MAX = 2000 }; // more addresses may not fit into one answer
 
-// An ExternalName would be looked up in the internet. With services=off, the node itself reports
-// that its DNS server is not reachable.
+// An ExternalName would be looked up in the internet. With services=off, a query depends on the
+// user's proxy.
 const char *name_facts_name(arena_t *arena, const wanted_world_t *world,
                             const Core__Service *service) {
     wanted_slices_t slices = wanted_world_slices(world, wanted_key_of(arena, &service->base));

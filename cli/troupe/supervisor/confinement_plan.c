@@ -131,7 +131,8 @@ static void add_machines(confinement_needs_t *n, const void *args) {
 static void add_dns(confinement_needs_t *n, const void *args) {
     const dns_args_t *a = args;
     need_file(n, a->resolv_conf);
-    need_port(n, a->has_proxy ? NODE_DNS_PORT : NODE_DNS_ASKED_PORT);
+    need_port(n, NODE_DNS_PORT);
+    if (!a->has_proxy) need_port(n, NODE_DNS_ASKED_PORT);
     grant(n, own_alias_op_local, DNS_ADDRESS_LABEL, KEEPER_EXACT, NULL);
 }
 

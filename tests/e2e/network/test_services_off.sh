@@ -32,7 +32,7 @@ END
 service_answers() { on m1 curl -sf -m 1 "http://$(ctl get service web -o 'jsonpath={.spec.clusterIP}')/name"; }
 outer_addresses() { ctl get service outer -o 'jsonpath={.status.loadBalancer.ingress}'; }
 all_rules() { on m1 sh -c 'iptables-save; ip6tables-save; nft list tables; ip route show proto 84'; }
-has_no_rules() { prints_no_line 'KUBE-[^V]|troupe_services|^10\.96' all_rules; }
+has_no_rules() { prints_no_line 'KUBE-[^VI]|troupe_services|^10\.96' all_rules; }
 localnet_is() { [ "$(on m1 sysctl -n net.ipv4.conf.all.route_localnet)" = "$1" ]; }
 troupe_here() { troupe m1 "$@" --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"; }
 node_agrees() {
@@ -54,8 +54,6 @@ eventually "the ports of health checks are free" prints_no_line ":(10249|10256|$
 check "the Service does not answer" fails service_answers
 eventually "the load balancer lists no address" prints_nothing outer_addresses
 eventually "the Ingress is served" from_lan curl -sf -m 1 "http://$IP/name"
-eventually "the node says that pods have no DNS server" has_condition m1 DnsUnreachable CoreDNS
-check_text "and so does status" 'cannot reach the DNS server' "$(troupe_here status 2>&1)"
 check "check finds no difference in rules and routes" node_agrees
 check_text "but its pods reach no Service" 'pod to a service.*services=off' "$(troupe_here check --wait 1 2>&1 | tr '\n' ' ')"
 
@@ -78,6 +76,8 @@ on m1 sh -c 'echo $$ > "$0"; exec "$@"' "$WORK/kube-proxy.pid" "$TOOLS/bin/kube-
 JOBS+=($!)
 eventually "kube-proxy routes the Service" service_answers
 eventually "and has its port for health checks" on m1 curl -s "http://$IP:$HEALTH_PORT"
+eventually "through it, pods reach Troupe's DNS server" pod_gets m1 web m1
+eventually "so does the node, by TCP" on m1 timeout 2 bash -c ': < /dev/tcp/10.96.0.10/53'
 on m1 kill "$(cat "$WORK/kube-proxy.pid")"
 check "Troupe stops" down m1
 check "and starts" m1_up
@@ -91,7 +91,8 @@ set_network services=auto loadBalancer=nodes
 eventually "Troupe routes the Service to its present pod" service_answers
 eventually "and serves the load balancer" on m1 curl -sf -m 1 "http://$IP:81/name"
 eventually "pods resolve names" pod_gets m1 web m1
-eventually "and the node says so" lacks_condition m1 DnsUnreachable
+has_dns_port() { ctl -n kube-system get endpoints kube-dns -o 'jsonpath={.subsets[0].ports[*].port}' | grep -x "$1 $1"; }
+eventually "the endpoints of the DNS server have port 53 again" has_dns_port 53
 : > "$WORK/saves"
 eventually "the proxy checks its rules again" test -s "$WORK/saves"
 

@@ -135,6 +135,7 @@ Test(node_routing, a_dns_server_cannot_redirect_the_queries_of_other_nodes)
     static const char *const patches[] = {
         "{\"subsets\":[{\"addresses\":[{\"ip\":\"192.0.2.1\"}],\"ports\":[{\"port\":53}]}]}",
         "{\"subsets\":[{\"addresses\":[{\"ip\":\"10.96.0.10\"}],\"ports\":[{\"port\":54}]}]}",
+        "{\"subsets\":[{\"addresses\":[{\"ip\":\"10.96.0.10\"}],\"ports\":[{\"port\":6453}]}]}",
         "{\"subsets\":[]}", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}"};
 #define DNS_OBJECT(kind) \
     "{apiVersion: v1, kind: " kind ", metadata: {namespace: kube-system, name: kube-dns}, %s}"
