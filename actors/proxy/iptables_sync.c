@@ -5,6 +5,7 @@
 #include "runtime/base/log.h"
 
 enum { FAKE_MS = 100 }; // what iptables takes where there is none
+#define HINT_LINE ":KUBE-IPTABLES-HINT - "
 
 // ---- programs -----------------------------------------------------------------------------------
 
@@ -94,6 +95,28 @@ static void probed_nft(iptables_sync_t *self, actor_t *me, bool ok) {
     run(self, me, IPTABLES_PROBE_LEGACY, "legacy", NULL);
 }
 
+// Containers choose their variant of iptables by this chain of Kubernetes' kubelet. They search
+// both families, so one is enough. The chain has its own run, because the rules must not depend on
+// the table mangle.
+static void add_hint(iptables_sync_t *self, actor_t *me) {
+    if (self->fake || self->is_ipv6 || self->has_hint_failed || strstr(output(self), HINT_LINE))
+        return;
+    text_t input = {.arena = actor_arena(me)};
+    text_add(&input, "*mangle\n" HINT_LINE "[0:0]\nCOMMIT\n");
+    self->program.commits += streq(self->backend, "nft");
+    run(self, me, IPTABLES_HINT, self->backend, &input);
+}
+
+static void added_hint(iptables_sync_t *self, actor_t *me, bool ok) {
+    self->phase = IPTABLES_IDLE;
+    self->has_hint_failed = !ok;
+    if (!ok)
+        log_warn(actor_address(me),
+                 "chain KUBE-IPTABLES-HINT is missing, so containers may choose the wrong variant "
+                 "of iptables: %s",
+                 text_str(&self->program.child.errors));
+}
+
 // ---- outcomes -----------------------------------------------------------------------------------
 
 // The plugin writes to the default backend, and would not delete rules in the other one.
@@ -118,13 +141,15 @@ static void saved_arrived(iptables_sync_t *self, actor_t *me) {
     self->phase = IPTABLES_IDLE;
     if (is_check && saved_is_intact(&saved, &self->applied) &&
         has_all_host_ports(self, actor_arena(me)))
-        return;
+        return add_hint(self, me);
     if (is_check)
         log_warn(actor_address(me), "another program has changed the rules: writing them again");
     keep_saved(self);
     self->has_rules = !saved.missing_jumps;
     self->is_removed = false;
     self->applied = (chains_t){0};
+    self->has_hint_failed = false;
+    add_hint(self, me);
 }
 
 static void restored(iptables_sync_t *self, actor_t *me) {
@@ -161,6 +186,7 @@ static void child_ended(iptables_sync_t *self, actor_t *me) {
                      text_str(&self->program.child.errors));
         self->phase = IPTABLES_IDLE;
         return;
+    case IPTABLES_HINT: return added_hint(self, me, ok);
     default: assert(false); // no child runs then
     }
 }

@@ -20,6 +20,7 @@ typedef enum {
     IPTABLES_RESTORE,
     IPTABLES_CHECK,
     IPTABLES_CLEAN, // removes our rules from the other backend
+    IPTABLES_HINT,  // creates the chain KUBE-IPTABLES-HINT
 } iptables_phase_t;
 
 typedef struct {
@@ -37,6 +38,7 @@ typedef struct {
     bool has_rules;                    // the kernel has some, even if they are out of date
     bool has_written;                  // since the start or the last removal
     bool is_removed;                   // since the last iptables-save
+    bool has_hint_failed;              // the kernel may lack the table mangle
 } iptables_sync_t;
 
 // `args->backend` must be valid. Uses IPTABLES_SYNC_TAGS tags from `first_tag`.

@@ -80,7 +80,9 @@ eventually "through it, pods reach Troupe's DNS server" pod_gets m1 web m1
 eventually "so does the node, by TCP" on m1 timeout 2 bash -c ': < /dev/tcp/10.96.0.10/53'
 on m1 kill "$(cat "$WORK/kube-proxy.pid")"
 check "Troupe stops" down m1
+on m1 iptables -t mangle -X KUBE-IPTABLES-HINT
 check "and starts" m1_up
+eventually "it still marks the variant of iptables for containers" on m1 iptables -t mangle -S KUBE-IPTABLES-HINT
 check "check takes those rules for no difference" node_agrees
 check "they stay" service_answers
 

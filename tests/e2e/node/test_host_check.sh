@@ -36,6 +36,7 @@ on m1 iptables-nft-restore << 'END'
 COMMIT
 END
 on m1 sh -c 'iptables-legacy -t nat -N KUBE-SERVICES && iptables-legacy -t nat -A OUTPUT -j KUBE-SERVICES'
+on m1 iptables-legacy -t mangle -N KUBE-IPTABLES-HINT
 on m1 python3 "$here/tests/e2e/dns_server.py" 0.0.0.0 > /dev/null 2>&1 & # ends with its host
 has_name_server() { on m1 ss -lnu | grep '0.0.0.0:53 '; }
 eventually "another name server has port 53" has_name_server
@@ -67,6 +68,7 @@ eventually "a pod reaches a service on its own node" gets_page
 check "the packets of other bridges still bypass the firewall" switch_is bridge/bridge-nf-call-iptables 0
 
 check "the rules are beside those of the firewall" has_rule nft KUBE-SVC-
+check "so is the chain by which containers choose the variant" on m1 iptables-nft -t mangle -S KUBE-IPTABLES-HINT
 eventually "and no longer in the other variant" lacks_rule legacy KUBE-
 eventually "a pod reaches the API through the firewall" reaches_api
 misses_api_directly() { ! ctl exec client -- sh -c "nc -w 1 $IP 6443 < /dev/null"; }
@@ -104,8 +106,9 @@ eventually "it gets answers when the service exists" test -s "$WORK/udp.log"
 # ---- other programs remove rules, routes and addresses -----------------------------------------------
 on m1 iptables-nft -t nat -F KUBE-SERVICES
 eventually "a flushed chain is written again" gets_page
-on m1 sh -c 'iptables-nft -t nat -F; iptables-nft -t nat -X'
+on m1 sh -c 'iptables-nft -t nat -F; iptables-nft -t nat -X; iptables-nft -t mangle -X'
 eventually "so is a flushed table" gets_page
+eventually "and the chain for containers" has_rule nft KUBE-IPTABLES-HINT
 eventually "with the host ports of pods" host_port_answers
 for chain in CNI-HOSTPORT-DNAT "$(on m1 iptables-nft-save | grep -om 1 'CNI-DN-[0-9a-f]*')"; do
     on m1 iptables-nft -t nat -F "$chain"
