@@ -47,7 +47,9 @@ uses() { echo "persistentVolumeClaim: {claimName: $1}"; }
 # Lists what volumes have left on the node and in the API.
 leftovers() {
     on w1 grep -F "$ROOT/" "/proc/${1:-1}/mountinfo" | grep -F kubernetes.io
-    find "$ROOT/pods" "$ROOT/plugins" "$WORK/w1/data/mounts" -mindepth 1 ! -type s
+    find "$ROOT/plugins" "$WORK/w1/data/mounts" -mindepth 1 ! -type s
+    find "$ROOT/pods" -mindepth 2
+    find "$ROOT/pods" -mindepth 1 -maxdepth 1 -printf '%f\n' | while read -r uid; do [ -e "$WORK/w1/data/pods/$uid" ] || echo "$uid"; done
     ctl get volumeattachments -o name && value node/w1 '{.status.volumesInUse}{.status.volumesAttached}'
 }
 nothing_is_left() { prints_nothing leftovers "$@"; } # [A PROCESS WITH THE RUNTIME'S MOUNTS]

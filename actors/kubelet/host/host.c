@@ -1,6 +1,7 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/cgroup_removal.h"
 #include "actors/kubelet/host/payload.h"
+#include "actors/kubelet/host/pod_links.h"
 #include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/host/subpath.h"
 #include "actors/kubelet/volumes/mounts.h"
@@ -253,6 +254,7 @@ err_t host_prepare(const Node__HostPrepare *wanted, pid_t mounts_of, why_t *why)
             break;
         case NODE__HOST_STEP__KIND__SUBPATH: err = subpath_mount(s, mounts_of, why); break;
         case NODE__HOST_STEP__KIND__IMAGE: break; // user_paths.c has mounted it
+        case NODE__HOST_STEP__KIND__POD_LINK: pod_links_put(s->path, s->source); break;
         case NODE__HOST_STEP__KIND__REQUIRE: err = require_path(s, why); break;
         default: err = why_set(why, ERR_INVALID, "unknown step %d", (int)s->kind);
         }
@@ -279,6 +281,7 @@ bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_
     bool is_busy = false;
     for (size_t i = 0; i < wanted->n_cgroups; i++) is_busy |= !cgroup_remove(wanted->cgroups[i]);
     if (is_busy) return false;
+    if (!is_empty(wanted->links_of)) pod_links_remove(wanted->links_of);
     for (size_t i = wanted->n_paths; i-- > 0;) {
         const char *path = wanted->paths[i];
         if (path[0] != '/' || strlen(path) < 5) continue;

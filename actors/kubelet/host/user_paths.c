@@ -37,6 +37,7 @@ static size_t mount_cost(const Node__HostStep *step) {
     case NODE__HOST_STEP__KIND__IMAGE: return IMAGE_COST;
     case NODE__HOST_STEP__KIND__TMPFS:
     case NODE__HOST_STEP__KIND__SECRETS: return TMPFS_COST;
+    case NODE__HOST_STEP__KIND__POD_LINK: return !is_empty(step->source);
     default: return 0;
     }
 }

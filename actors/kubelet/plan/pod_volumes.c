@@ -464,7 +464,8 @@ static err_t add_volume(steps_t *s, const Core__Volume *v, why_t *why) {
     if (!conflict && found && found->spec && !pod_has_started(s->scene->pod) &&
         REPEATED_HAS(found->spec, accessmodes, "ReadWriteOncePod") &&
         is_in_use(s->scene, claim, s->arena))
-        conflict = "volume uses the ReadWriteOncePod access mode and is already in use by another pod";
+        conflict =
+            "volume uses the ReadWriteOncePod access mode and is already in use by another pod";
     if (!conflict && (claim || (src && src->hostpath)) && s->scene->claims_are_held)
         conflict = "waiting for the end of a removed pod that may still write to the volume";
     if (conflict) return why_set(why, ERR_NOT_FOUND, "%s", conflict);
@@ -546,6 +547,42 @@ err_t pod_volume_check(const pod_scene_t *scene, const Core__Volume *volume, are
     return add_volume(&s, volume, why);
 }
 
+// ---- the pod's folder below the rootDir -------------------------------------------------------
+static const char *pod_links_folder(const pod_scene_t *s, arena_t *arena) {
+    return arena_printf(arena, "%s/pods/%s", s->args->root_dir, or_empty(s->pod->metadata->uid));
+}
+
+// Returns the path below volumes/ at which Kubernetes has the volume, or NULL if it gets no link.
+static const char *volume_link_name(const steps_t *s, const Core__Volume *v) {
+    if (!v->volumesource || v->volumesource->emptydir)
+        return arena_printf(s->arena, "kubernetes.io~empty-dir/%s", or_empty(v->name));
+    const Core__PersistentVolume *volume = pod_persistent_volume(s->scene, v, s->arena);
+    if (!volume || volume_has_driver(volume) || streq(or_empty(volume->spec->volumemode), "Block"))
+        return NULL;
+    const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
+    const char *name = or_empty(object_meta_read(&volume->base)->name);
+    if (!source || source->hostpath) return NULL;
+    if (source->local) return arena_printf(s->arena, "kubernetes.io~local-volume/%s", name);
+    // The driver of an inline volume with the same name would mount it through the link.
+    const Core__Volume *other = REPEATED_NAMED(s->scene->pod->spec, volumes, name);
+    if (other && other->volumesource && other->volumesource->csi) return NULL;
+    return arena_printf(s->arena, "kubernetes.io~csi/%s/mount", name);
+}
+
+static void add_pod_links(steps_t *s) {
+    const Core__PodSpec *spec = s->scene->pod->spec;
+    const char *folder = pod_links_folder(s->scene, s->arena);
+    add(s, NODE__HOST_STEP__KIND__POD_LINK, folder);
+    for (size_t i = 0; i < spec->n_volumes; i++) {
+        const char *name = volume_link_name(s, spec->volumes[i]);
+        const char *target = name ? pod_volume_path(s->scene, spec->volumes[i], s->arena) : NULL;
+        if (target && path_stays_below(name))
+            add(s, NODE__HOST_STEP__KIND__POD_LINK,
+                arena_printf(s->arena, "%s/volumes/%s", folder, name))
+                ->source = target;
+    }
+}
+
 // ---- the pod's cgroup -------------------------------------------------------------------------
 const char *all_pods_cgroup(const kubelet_args_t *args, arena_t *arena) {
     return arena_printf(arena, "%s/kubepods", args->cgroup_root);
@@ -620,6 +657,7 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
     if (pod_has_own_users(spec)) s.out->user_range_of = pod_dir(scene, arena);
     add_parent_cgroup(&s);
     add_cgroup(&s);
+    add_pod_links(&s);
     s.group = group_of(spec);
     for (size_t i = 0; i < spec->n_volumes; i++) {
         err_t err = pod_mounts_volume(spec, spec->volumes[i])
@@ -635,8 +673,9 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
 static bool is_of_kind(const Core__PersistentVolume *volume, const char *kind) {
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     return streq(kind, source->hostpath ? "hostPath"
-                       : source->local  ? "local"
-                                        : or_empty(object_annotation(&volume->base, ANNOTATION_FORMER_KIND)));
+                       : source->local
+                           ? "local"
+                           : or_empty(object_annotation(&volume->base, ANNOTATION_FORMER_KIND)));
 }
 
 Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena) {
@@ -870,6 +909,7 @@ Node__HostRemove *pod_volume_folders(const pod_scene_t *scene, arena_t *arena) {
     Node__HostRemove *r = pod_subpath_folder(scene, arena);
     const char *dir = pod_dir(scene, arena);
     r->image_volumes_of = dir;
+    r->links_of = pod_links_folder(scene, arena);
     r->paths[r->n_paths++] = arena_printf(arena, "%s/volumes", dir);
     return r;
 }
@@ -896,6 +936,7 @@ Node__HostRemove *pod_traces(const pod_scene_t *scene, arena_t *arena) {
     r->image_volumes_of = r->paths[r->n_paths++] = pod_dir(scene, arena);
     r->paths[r->n_paths++] = pod_log_dir(scene->args, or_empty(meta->namespace_),
                                          or_empty(meta->name), or_empty(meta->uid), arena);
+    r->links_of = pod_links_folder(scene, arena);
     r->cgroups = ARENA_ARRAY(arena, const char *, 3);
     r->cgroups[r->n_cgroups++] = pod_cgroup(scene, arena);
     // A pod that the API no longer has comes without containers, so its class is unknown.

@@ -56,6 +56,21 @@ NOTES='kubernetes.io/egress-bandwidth: fast' pod fast '' '' 'echo runs'
 cp "$here/scripts/image/wget" "$WORK/host"
 pod wget "volumes: [{name: v, hostPath: {path: $WORK/host}}]," "$(mounted)" \
     'httpd -h /etc; /v/wget -qT 600 -O- 127.0.0.1/hostname; killall -STOP httpd; /v/wget --timeout=1 -qO- 127.0.0.1 2>&1'
+# What add-ons expect of a node: kured, Longhorn and Cilium enter its mounts, Tailscale routes, Velero reads volumes.
+pod enters 'hostPID: true,' 'securityContext: {privileged: true},' 'nsenter -m/proc/1/ns/mnt -- readlink /proc/self/ns/mnt'
+pod router '' 'securityContext: {privileged: true},' 'test -c /dev/net/tun && true <> /dev/net/tun && echo opens; sysctl -w net.ipv4.ip_forward=1'
+mkdir "$WORK/disk"
+ctl create -f - > /dev/null << Y
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: disk}, spec: {storageClassName: own, accessModes: [ReadWriteOnce], capacity: {storage: 1Mi},
+  local: {path: $WORK/disk}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]}]}}}}
+Y
+for claim in local-path own; do
+    ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $claim},
+        spec: {storageClassName: $claim, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"
+done
+pod owner 'volumes: [{name: a, emptyDir: {}}, {name: b, persistentVolumeClaim: {claimName: local-path}}, {name: c, persistentVolumeClaim: {claimName: own}}],' \
+    'volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}, {name: c, mountPath: /c}], readinessProbe: {exec: {command: [cat, /c/f]}, periodSeconds: 1},' \
+    'echo one > /a/f; echo two > /b/f; echo three > /c/f; exec sleep 3600'
 pod late 'activeDeadlineSeconds: 1,' '' 'sleep 3600'
 pod windows 'os: {name: windows},' '' true
 pod long "subdomain: $(printf 'a%.0s' {1..50}), setHostnameAsFQDN: true," '' true
@@ -85,6 +100,17 @@ says fast "a pod with an invalid bandwidth runs" '^runs$'
 check "and has an event" until_true 60 has_event fast 'InvalidBandwidth.*egress-bandwidth'
 check "activeDeadlineSeconds" until_true 60 has late reason DeadlineExceeded
 
+says enters "a privileged pod enters the mounts of the node's first process" "^$(on m1 readlink /proc/1/ns/mnt | tr '[]' ..)$"
+if [ -c /dev/net/tun ]; then says router "a privileged pod has /dev/net/tun, and may forward packets" '^opens .*ip_forward = 1$'; else skip "/dev/net/tun" "it is missing"; fi
+await 60 has owner 'containerStatuses[0].ready' true
+folder_of() { echo "$WORK/m1/kubelet/pods/$(ctl get pod "$1" -o 'jsonpath={.metadata.uid}')"; } # POD
+check "a pod without volumes has a folder below the rootDir" test -d "$(folder_of slow)" -a ! -L "$(folder_of slow)"
+VOLUMES=$(folder_of owner)/volumes/kubernetes.io
+pod reader "volumes: [{name: a, hostPath: {path: $VOLUMES~empty-dir/a}}, {name: c, hostPath: {path: $VOLUMES~local-volume/disk}},
+    {name: b, hostPath: {path: $VOLUMES~csi/$(ctl get pvc local-path -o 'jsonpath={.spec.volumeName}')/mount}}]," \
+    'volumeMounts: [{name: a, mountPath: /a}, {name: b, mountPath: /b}, {name: c, mountPath: /c}],' 'cat /a/f /b/f /c/f'
+says reader "an emptyDir, a local-path volume and a local one are at the paths of Kubernetes" '^one two three$'
+
 check "another operating system is refused" until_true 60 has windows reason PodOSNotSupported
 check "a host name that is too long" until_true 60 has_event long 'FQDN .* is too long'
 check "a kind of volume that is not there" until_true 60 has_event remote 'FailedMount.*not supported'
@@ -95,6 +121,8 @@ check "a folder as a block device" until_true 60 has_event device 'FailedMount.*
 ctl delete pods --all > /dev/null
 sandboxes_are_gone() { ! on m1 pgrep -x pause && prints_nothing on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers list -q; }
 check "a label with the name of the runtime's own leaves no sandbox behind" until_true 60 sandboxes_are_gone
+check "no folder of a pod stays below the rootDir" until_true 60 prints_nothing ls "$WORK/m1/kubelet/pods"
+check "the data behind its links stay" test -s "$WORK/disk/f"
 
 echo 'root = "/elsewhere"' > "$EXTRA"
 on m1 kill "$(cut -d' ' -f1 "$WORK/m1/run/containerd.pid")"

@@ -1,0 +1,64 @@
+#include "actors/kubelet/host/pod_links.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/text.h"
+#include <dirent.h>
+#include <unistd.h>
+
+enum { FOLDER_MODE = 0750 };
+
+void pod_links_put(const char *path, const char *target) {
+    size_t len = is_empty(target) ? strlen(path) : (size_t)(strrchr(path, '/') - path);
+    CLEANUP(free_charp) char *folder = str_dup_n(path, len);
+    if (!fs_make_dirs(folder, FOLDER_MODE, NULL) && !is_empty(target)) (void)!symlink(target, path);
+}
+
+// It reads the type from the folder, because the server of a mount in it may not answer.
+static bool remove_links_in(const char *folder) {
+    bool has_removed = false;
+    DIR *dir = opendir(folder);
+    for (const struct dirent *e; dir && (e = readdir(dir));) {
+        char first;
+        if (e->d_type == DT_LNK ||
+            (e->d_type == DT_UNKNOWN && readlinkat(dirfd(dir), e->d_name, &first, 1) > 0))
+            has_removed |= unlinkat(dirfd(dir), e->d_name, 0) == 0;
+    }
+    if (dir) closedir(dir);
+    return has_removed;
+}
+
+static void remove_class_links(const char *plugin) {
+    DIR *dir = opendir(plugin);
+    for (const struct dirent *e; dir && (e = readdir(dir));) {
+        if (e->d_name[0] == '.') continue;
+        CLEANUP(free_charp) char *volume = str_printf("%s/%s", plugin, e->d_name);
+        if (remove_links_in(volume)) (void)rmdir(volume);
+    }
+    if (dir) closedir(dir);
+}
+
+void pod_links_remove(const char *folder) {
+    static const char *const plugins[] = {"empty-dir", "local-volume", "csi"};
+    if (rmdir(folder) == 0) return;
+    CLEANUP(free_charp) char *volumes = str_printf("%s/volumes", folder);
+    for (size_t i = 0; i < LENGTH_OF(plugins); i++) {
+        CLEANUP(free_charp) char *plugin = str_printf("%s/kubernetes.io~%s", volumes, plugins[i]);
+        if (streq(plugins[i], "csi"))
+            remove_class_links(plugin);
+        else
+            (void)remove_links_in(plugin);
+        (void)rmdir(plugin);
+    }
+    (void)rmdir(volumes);
+    (void)rmdir(folder);
+}
+
+void pod_links_remove_all(const char *data_dir, const char *root_dir) {
+    CLEANUP(free_charp) char *pods = str_printf("%s/pods", data_dir);
+    DIR *dir = opendir(pods);
+    for (const struct dirent *e; dir && (e = readdir(dir));) {
+        if (e->d_name[0] == '.') continue;
+        CLEANUP(free_charp) char *folder = str_printf("%s/pods/%s", root_dir, e->d_name);
+        pod_links_remove(folder);
+    }
+    if (dir) closedir(dir);
+}
