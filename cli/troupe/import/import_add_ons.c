@@ -20,13 +20,16 @@ static const import_add_on_t add_ons[] = {
     {.name = "MetalLB", .image = "metallb/speaker", .verdict = IMPORT_STAYS, .test = ADD_ON_RUN,
      .values = "loadBalancer=off"},
     {.name = "Argo CD", .image = "argoproj/argocd", .verdict = IMPORT_STAYS, .test = ADD_ON_RUN},
-
     {.name = "kube-vip", .image = "/kube-vip/kube-vip", .names = "kube-vip kube-vip-ds",
-     .verdict = IMPORT_STAYS, .test = ADD_ON_READ, .values = "loadBalancer=off",
+     .verdict = IMPORT_STAYS, .test = ADD_ON_RUN, .values = "loadBalancer=off",
      .text = "only its svc_enable needs the value"},
-    {.name = "kured", .image = "/kured", .verdict = IMPORT_STAYS, .test = ADD_ON_READ},
+    {.name = "kured", .image = "/kured", .verdict = IMPORT_STAYS, .test = ADD_ON_RUN},
     {.name = "Flux", .image = "fluxcd/", .names = "kustomize-controller",
-     .verdict = IMPORT_STAYS, .test = ADD_ON_READ},
+     .verdict = IMPORT_STAYS, .test = ADD_ON_RUN},
+    {.name = "Velero", .kinds = "DaemonSet", .image = "velero/velero",
+     .verdict = IMPORT_STAYS, .test = ADD_ON_RUN,
+     .text = "its node agent needs version 1.17 or later for emptyDir and local volumes"},
+
     {.name = "Tailscale", .image = "tailscale/k8s-operator",
      .verdict = IMPORT_STAYS, .test = ADD_ON_READ},
     {.name = "Cilium", .kinds = "DaemonSet", .names = "cilium",
@@ -40,10 +43,6 @@ static const import_add_on_t add_ons[] = {
      .values = "csi.kubeletRootDir=/var/lib/kubelet",
      .text = "its driver deployer exits, since no process is named kubelet or k3s. Set the value, "
              "or your own rootDir, before the move"},
-    {.name = "Velero", .kinds = "DaemonSet", .image = "velero/velero",
-     .verdict = IMPORT_LOST, .test = ADD_ON_READ, .values = "deployNodeAgent=false",
-     .text = "its node agent exits, since most pods have no folder in /var/lib/kubelet/pods. For "
-             "local volumes, set backupLocation"},
 
     {.name = "Multus", .image = "multus", .verdict = IMPORT_STAYS, .values = "podNetwork=none"},
     {.name = "system-upgrade-controller", .names = "system-upgrade-controller",

@@ -886,7 +886,7 @@ Test(import_plan, a_known_add_on_gets_its_verdict_and_its_values)
                  "stays     Longhorn", "Lost: 0");
     EXPECT_SHORT(SERVER("") WORKLOAD("DaemonSet", "name: node-agent, namespace: v",
                                      "image: 'velero/velero:v1'"),
-                 "LOST      Velero: ");
+                 "stays     Velero: ", "1.17");
     EXPECT_SHORT(SERVER("") WORKLOAD("Deployment", "name: velero, namespace: v",
                                      "image: 'velero/velero:v1'"),
                  "Lost: 0");
