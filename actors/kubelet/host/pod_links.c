@@ -2,6 +2,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include <dirent.h>
+#include <limits.h>
 #include <unistd.h>
 
 enum { FOLDER_MODE = 0750 };
@@ -9,7 +10,11 @@ enum { FOLDER_MODE = 0750 };
 void pod_links_put(const char *path, const char *target) {
     size_t len = is_empty(target) ? strlen(path) : (size_t)(strrchr(path, '/') - path);
     CLEANUP(free_charp) char *folder = str_dup_n(path, len);
-    if (!fs_make_dirs(folder, FOLDER_MODE, NULL) && !is_empty(target)) (void)!symlink(target, path);
+    if (fs_make_dirs(folder, FOLDER_MODE, NULL) || is_empty(target)) return;
+    // After a move of the data folder, the old link would lead to stale data.
+    char old[PATH_MAX] = "";
+    if (readlink(path, old, sizeof old - 1) > 0 && !streq(old, target)) (void)unlink(path);
+    (void)!symlink(target, path);
 }
 
 // It reads the type from the folder, because the server of a mount in it may not answer.
