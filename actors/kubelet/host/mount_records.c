@@ -163,7 +163,7 @@ size_t mount_records_reset(const char *data_dir, const char *root_dir, bool forg
         while (umount2(records[i]->path, MNT_DETACH | UMOUNT_NOFOLLOW) == 0) {}
         if (forgets) (void)!mount_record_forget(data_dir, root_dir, records[i], NULL);
     }
-    if (forgets) pod_links_remove_all(data_dir, root_dir);
+    pod_links_remove_all(data_dir, root_dir);
     for (size_t i = 0; forgets && i < LENGTH_OF(folders); i++)
         (void)rmdir(arena_printf(&arena, "%s%s", root_dir, folders[i]));
     return len;
