@@ -1,7 +1,7 @@
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/cgroup_removal.h"
 #include "actors/kubelet/host/payload.h"
-#include "actors/kubelet/host/pod_links.h"
+#include "actors/kubelet/volumes/pod_links.h"
 #include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/host/subpath.h"
 #include "actors/kubelet/volumes/mounts.h"

@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/mount_records.h"
-#include "actors/kubelet/host/pod_links.h"
+#include "actors/kubelet/volumes/pod_links.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"

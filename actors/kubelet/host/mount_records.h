@@ -19,5 +19,5 @@ err_t mount_record_save(const char *data_dir, const char *root_dir, const char *
 err_t mount_record_forget(const char *data_dir, const char *root_dir,
                           const Node__MountRecord *record, why_t *why) MUST_USE;
 // For `troupe reset`: unmounts the paths of all records, and returns their number. With `forgets`
-// it also removes the records, and ROOT if that is empty then.
+// it also removes the records, and ROOT if that is empty then. It always removes the links of pods.
 size_t mount_records_reset(const char *data_dir, const char *root_dir, bool forgets);

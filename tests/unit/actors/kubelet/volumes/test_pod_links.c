@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/host.h"
-#include "actors/kubelet/host/pod_links.h"
+#include "actors/kubelet/volumes/pod_links.h"
 #include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include <criterion/criterion.h>

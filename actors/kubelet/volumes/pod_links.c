@@ -1,4 +1,4 @@
-#include "actors/kubelet/host/pod_links.h"
+#include "actors/kubelet/volumes/pod_links.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
 #include <dirent.h>
