@@ -205,12 +205,24 @@ static void print_all(iptables_sync_t *self, arena_t *arena, text_t *out) {
     chains_print(&self->next, &stale, saved.missing_jumps, transaction_max(self), out);
 }
 
+// A CNI plugin may set route_localnet, too. Kubernetes' kubelet has this chain with any proxy.
+static void print_localnet_guard(const iptables_sync_t *self, arena_t *arena, text_t *out) {
+    chain_t guard = proxy_localnet_guard;
+    const chains_t chains = {&guard, 1};
+    saved_t saved;
+    saved_read(arena, text_str(&self->saved), &saved);
+    for (size_t i = 0; i < proxy_jumps_len; i++)
+        if (!streq(proxy_jumps[i].target, guard.name)) saved.missing_jumps &= ~(1U << i);
+    if (!saved_is_intact(&saved, &chains)) chains_print(&chains, NULL, saved.missing_jumps, 0, out);
+}
+
 bool iptables_sync_remove(iptables_sync_t *self, actor_t *me) {
     // Other programs use "KUBE-", too. Without its chain KUBE-PROXY-CANARY, a kube-proxy that
     // already runs writes its rules again.
     static const char *const prefixes[] = {"KUBE-SE",    "KUBE-SV",          "KUBE-EXT",
-                                           "KUBE-F",     "KUBE-NODEPORTS",   "KUBE-PROXY-",
-                                           "KUBE-MARK-", "KUBE-POSTROUTING", NULL};
+                                           "KUBE-FW-",   "KUBE-NODEPORTS",   "KUBE-PROXY-",
+                                           "KUBE-MARK-", "KUBE-POSTROUTING", "KUBE-FORWARD",
+                                           NULL};
     if (self->phase != IPTABLES_IDLE || self->is_removed) return false;
     if (self->applied.len) {
         run(self, me, IPTABLES_SAVE, self->backend, NULL);
@@ -219,11 +231,13 @@ bool iptables_sync_remove(iptables_sync_t *self, actor_t *me) {
     text_t input = {.arena = actor_arena(me)};
     if (self->has_written || saved_has_own_rules(text_str(&self->saved)))
         saved_remove_chains(actor_arena(me), text_str(&self->saved), prefixes, &input);
+    const bool removes_rules = input.len;
+    if (!self->is_ipv6) print_localnet_guard(self, actor_arena(me), &input);
     self->is_removed = true;
     self->next = (chains_t){0};
     input.len ? run(self, me, IPTABLES_RESTORE, self->backend, &input)
               : rule_program_succeed(&self->program);
-    return input.len;
+    return removes_rules;
 }
 
 void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t *view) {

@@ -34,6 +34,12 @@ const jump_t proxy_jumps[] = {
     {TABLE_FILTER, "OUTPUT", NEW_ONLY BALANCER, "KUBE-PROXY-FIREWALL"},
     {TABLE_FILTER, "FORWARD", NEW_ONLY BALANCER, "KUBE-PROXY-FIREWALL"},
 };
+
+const chain_t proxy_localnet_guard = {
+    TABLE_FILTER, "KUBE-FIREWALL",
+    "-A KUBE-FIREWALL ! -s 127.0.0.0/8 -d 127.0.0.0/8 -m comment --comment \"block incoming "
+    "localnet connections\" -m conntrack ! --ctstate RELATED,ESTABLISHED,DNAT -j DROP\n"};
+
 static_assert(LENGTH_OF(proxy_jumps) <= 32, "one bit each in missing_jumps");
 const size_t proxy_jumps_len = LENGTH_OF(proxy_jumps);
 
@@ -334,11 +340,7 @@ static void add_fixed_chains(build_t *b) {
                   "-A KUBE-FORWARD -s %s -m comment --comment \"pods may send\" -j ACCEPT\n-A "
                   "KUBE-FORWARD -d %s -m comment --comment \"pods may be reached\" -j ACCEPT\n",
                   v->cluster_cidr, v->cluster_cidr);
-    // route_localnet lets 127.0.0.1:NODEPORT work; nothing else may reach 127/8 from outside.
-    if (!v->is_ipv6)
-        text_add(&firewall, "-A KUBE-FIREWALL ! -s 127.0.0.0/8 -d 127.0.0.0/8 -m comment --comment "
-                            "\"block incoming localnet connections\" -m conntrack ! --ctstate "
-                            "RELATED,ESTABLISHED,DNAT -j DROP\n");
+    if (!v->is_ipv6) text_add(&firewall, proxy_localnet_guard.rules);
     add_chain(b, TABLE_NAT, "KUBE-MARK-MASQ", &mark);
     add_chain(b, TABLE_NAT, "KUBE-POSTROUTING", &post);
     add_chain(b, TABLE_FILTER, "KUBE-FORWARD", &forward);

@@ -115,6 +115,8 @@ typedef struct {
 } jump_t;
 extern const jump_t proxy_jumps[];
 extern const size_t proxy_jumps_len;
+// Node ports and host ports need route_localnet. This chain keeps other packets away from 127/8.
+extern const chain_t proxy_localnet_guard;
 
 // "KUBE-SVC-XXXXXXXXXXXXXXXX": prefix + 16 characters of base32(sha256(text)), as kube-proxy has
 // it.

@@ -32,7 +32,8 @@ END
 service_answers() { on m1 curl -sf -m 1 "http://$(ctl get service web -o 'jsonpath={.spec.clusterIP}')/name"; }
 outer_addresses() { ctl get service outer -o 'jsonpath={.status.loadBalancer.ingress}'; }
 all_rules() { on m1 sh -c 'iptables-save; ip6tables-save; nft list tables; ip route show proto 84'; }
-has_no_rules() { prints_no_line 'KUBE-[^VI]|troupe_services|^10\.96' all_rules; }
+has_no_rules() { prints_no_line 'KUBE-([^VIF]|F[^I])|troupe_services|^10\.96' all_rules; }
+guards_localnet() { on m1 sh -c 'iptables -C INPUT -j KUBE-FIREWALL && iptables -S KUBE-FIREWALL | grep 127.0.0.0/8.*DROP'; }
 localnet_is() { [ "$(on m1 sysctl -n net.ipv4.conf.all.route_localnet)" = "$1" ]; }
 troupe_here() { troupe m1 "$@" --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"; }
 node_agrees() {
@@ -50,6 +51,7 @@ set_network services=off loadBalancer=off
 eventually "no rule and no route is left" has_no_rules
 check "the chain of another program stays" on m1 iptables -t mangle -S KUBE-VIP-EGRESS
 check "other machines cannot reach 127.0.0.1" localnet_is 0
+check "nor can pods, whatever their CNI plugin sets" guards_localnet
 eventually "the ports of health checks are free" prints_no_line ":(10249|10256|$HEALTH_PORT) " on m1 ss -ltn
 check "the Service does not answer" fails service_answers
 eventually "the load balancer lists no address" prints_nothing outer_addresses
@@ -80,9 +82,10 @@ eventually "through it, pods reach Troupe's DNS server" pod_gets m1 web m1
 eventually "so does the node, by TCP" on m1 timeout 2 bash -c ': < /dev/tcp/10.96.0.10/53'
 on m1 kill "$(cat "$WORK/kube-proxy.pid")"
 check "Troupe stops" down m1
-on m1 iptables -t mangle -X KUBE-IPTABLES-HINT
+on m1 sh -c 'iptables -t mangle -X KUBE-IPTABLES-HINT; iptables -D INPUT -j KUBE-FIREWALL; iptables -F KUBE-FIREWALL'
 check "and starts" m1_up
 eventually "it still marks the variant of iptables for containers" on m1 iptables -t mangle -S KUBE-IPTABLES-HINT
+eventually "and guards 127.0.0.1" guards_localnet
 check "check takes those rules for no difference" node_agrees
 check "they stay" service_answers
 
