@@ -8,6 +8,7 @@
 #include <linux/if_addr.h>
 #include <linux/sockios.h>
 #include <net/if.h>
+#include <netinet/in.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
@@ -186,4 +187,13 @@ bool own_address_is_local(const char *ip) {
     socklen_t len = ip_to_sockaddr(ip_parse(ip), 0, &at);
     CLEANUP(close_fdp) int fd = len ? socket(at.ss_family, SOCK_DGRAM | SOCK_CLOEXEC, 0) : -1;
     return len && (bind(fd, (struct sockaddr *)&at, len) == 0 || errno != EADDRNOTAVAIL);
+}
+
+bool own_address_has_free_port(uint16_t port) {
+    CLEANUP(close_fdp) int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    int on = 1;
+    struct sockaddr_in at = {.sin_family = AF_INET, .sin_port = htons(port)};
+    // As servers do: connections of an earlier one that are not over yet do not count.
+    return fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) < 0 ||
+           bind(fd, (struct sockaddr *)&at, sizeof at) == 0;
 }

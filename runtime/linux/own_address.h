@@ -5,8 +5,8 @@
 #include "runtime/format/ip.h"
 
 // The source address of the default route; without one that of any interface that is up, but for
-// loopback and bridges: those are of pods. It is never link-local, and IPv6 only if there is no such
-// IPv4 address. "" : there is none. In the arena.
+// loopback and bridges: those are of pods. It is never link-local, and IPv6 only if there is no
+// such IPv4 address. "" : there is none. In the arena.
 const char *own_address(arena_t *arena);
 
 enum { OWN_ADDRESS_SIZE = 46, OWN_DEVICE_SIZE = 16 }; // with the NUL
@@ -36,3 +36,5 @@ const char *own_address_ipv6(arena_t *arena, const char *ipv4, const char *prese
 // The same, from the text of /proc/net/if_inet6. Pure.
 const char *own_address_choose_ipv6(arena_t *arena, const char *table, const char *device,
                                     const char *present);
+// Returns whether a server could listen on this TCP port, at all addresses.
+bool own_address_has_free_port(uint16_t port);

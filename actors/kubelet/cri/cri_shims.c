@@ -2,8 +2,8 @@
 //
 // A call without the group only gets a shim of its own. So no call waits for the list of groups.
 #include "actors/kubelet/cri/cri_state.h"
-#include "actors/kubelet/plan/pod_shim.h"
 #include "actors/kubelet/pod/pod_annotations.h"
+#include "actors/kubelet/shims/pod_shim.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/bundle/bundle.h"

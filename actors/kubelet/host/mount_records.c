@@ -1,6 +1,6 @@
 #include "actors/kubelet/host/mount_records.h"
-#include "actors/kubelet/volumes/pod_links.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/volumes/pod_links.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"

@@ -1,6 +1,6 @@
 #include "actors/kubelet/pod/pod_annotations.h"
 #include "actors/kubelet/plan/pod_config.h"
-#include "actors/kubelet/plan/pod_shim.h"
+#include "actors/kubelet/shims/pod_shim.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"

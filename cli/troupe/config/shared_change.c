@@ -1,7 +1,7 @@
 #include "cli/troupe/config/shared_change.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/check/config_check.h"
-#include "cli/troupe/masters/settings_trial.h"
+#include "cli/troupe/check/settings_trial.h"
 #include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/rotate/shared_value.h"
 #include "cli/troupe/topology/role.h"

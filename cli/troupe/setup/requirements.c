@@ -1,9 +1,7 @@
 #include "cli/troupe/setup/requirements.h"
 #include "runtime/bundle/bundle.h"
+#include "runtime/linux/own_address.h"
 #include "runtime/linux/program.h"
-#include <arpa/inet.h>
-#include <netinet/in.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 enum {
@@ -62,22 +60,12 @@ static bool is_any_file(const char *files) {
     return false;
 }
 
-static bool is_free(const char *port) {
-    CLEANUP(close_fdp) int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    int on = 1;
-    struct sockaddr_in at = {.sin_family = AF_INET,
-                             .sin_port = htons((uint16_t)strtoul(port, NULL, 10))};
-    // As servers do: connections of an earlier one that are not over yet do not count.
-    return fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) < 0 ||
-           bind(fd, (struct sockaddr *)&at, sizeof at) == 0;
-}
-
 static bool has_here(void *arg, requirement_type_t type, const char *name) {
     switch (type) {
     case REQUIREMENT_ROOT: return geteuid() == 0;
     case REQUIREMENT_PROGRAM: return bundle_folder() || is_in_path(name);
     case REQUIREMENT_FILE: return bundle_folder() || is_any_file(name);
-    case REQUIREMENT_PORT: return is_free(name);
+    case REQUIREMENT_PORT: return own_address_has_free_port((uint16_t)strtoul(name, NULL, 10));
     }
     return true;
 }
@@ -93,5 +81,6 @@ void requirements_packages_here(text_t *out, unsigned role) {
 }
 
 void requirements_port_here(text_t *out, const char *port) {
-    if (!is_free(port)) say_missing(out, &(host_requirement_t){port, NULL, REQUIREMENT_PORT}, NULL);
+    if (!has_here(NULL, REQUIREMENT_PORT, port))
+        say_missing(out, &(host_requirement_t){port, NULL, REQUIREMENT_PORT}, NULL);
 }

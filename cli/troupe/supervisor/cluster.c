@@ -6,7 +6,7 @@
 #include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/check/former_k3s.h"
-#include "cli/troupe/masters/settings_trial.h"
+#include "cli/troupe/check/settings_trial.h"
 #include "cli/troupe/record/data_choice.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/supervisor/child_status.h"

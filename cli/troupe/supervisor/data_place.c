@@ -1,7 +1,7 @@
 #include "cli/troupe/supervisor/data_place.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/plan/pod_config.h"
-#include "actors/kubelet/runtime/shims.h"
+#include "actors/kubelet/shims/shims.h"
 #include "cli/troupe/topology/last_start.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/needed_disks.h"

@@ -2,7 +2,7 @@
 #include "actors/machines/machine_files.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/check/config_check.h"
-#include "cli/troupe/masters/settings_trial.h"
+#include "cli/troupe/check/settings_trial.h"
 #include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/supervisor/confinement.h"

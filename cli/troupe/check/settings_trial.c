@@ -1,15 +1,15 @@
-#include "cli/troupe/masters/settings_trial.h"
+#include "cli/troupe/check/settings_trial.h"
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/masters/settings_choice.h"
 #include "cli/troupe/masters/shared_settings.h"
-#include "cli/troupe/setup/requirements.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/link/machine_links.h"
+#include "runtime/linux/own_address.h"
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -29,10 +29,9 @@ const char *settings_trial_check_port(arena_t *arena, const topology_t *t, int64
     const kubelet_args_t *node = role_first_args("kubelet", t, arena);
     const char *in_use = shared_settings_port(shared_settings_published(arena, &running));
     const char *text = arena_printf(arena, "%lld", (long long)port);
-    text_t taken = {.arena = arena};
     if (port <= 0) return SHARED_SETTINGS_PORT ": choose a number from 1 to 65535";
-    if (!streq(text, in_use)) requirements_port_here(&taken, text);
-    if (!taken.len && port != MACHINES_PORT && port != MASTERS_PORT &&
+    if ((streq(text, in_use) || own_address_has_free_port((uint16_t)port)) &&
+        port != MACHINES_PORT && port != MASTERS_PORT &&
         !(node && port == kubelet_args_filled(arena, node, t->vars.node).port))
         return NULL;
     return arena_printf(arena, SHARED_SETTINGS_PORT ": Troupe or another program has the port %s",

@@ -1,4 +1,4 @@
-#include "actors/kubelet/plan/pod_shim.h"
+#include "actors/kubelet/shims/pod_shim.h"
 #include "tests/support/build.h"
 #include <criterion/criterion.h>
 

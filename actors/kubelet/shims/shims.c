@@ -1,5 +1,4 @@
-#include "actors/kubelet/runtime/shims.h"
-#include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/shims/shims.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/base/fs.h"
@@ -178,11 +177,11 @@ void shim_sweep_schedule(shim_sweep_t *s) {
 }
 
 void shim_sweep_init(shim_sweep_t *s, actor_t *me, grpc_t *grpc, const char *socket,
-                     const char *run_dir, uint64_t timer_tag) {
+                     const char *tasks, uint64_t timer_tag) {
     *s = (shim_sweep_t){.me = me,
                         .grpc = grpc,
                         .socket = str_dup(socket),
-                        .tasks = str_printf("%s/" CONTAINERD_TASKS, run_dir),
+                        .tasks = str_dup(tasks),
                         .timer_tag = timer_tag};
 }
 

@@ -1,4 +1,4 @@
-#include "actors/kubelet/runtime/shims.h"
+#include "actors/kubelet/shims/shims.h"
 #include "runtime/linux/program.h"
 #include "support/leaks.h"
 #include "support/scratch.h"

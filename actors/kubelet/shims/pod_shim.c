@@ -1,4 +1,4 @@
-#include "actors/kubelet/plan/pod_shim.h"
+#include "actors/kubelet/shims/pod_shim.h"
 #include "actors/kubelet/plan/pod_admit.h"
 #include "actors/kubelet/plan/pod_storage.h"
 #include "runtime/api/kinds.h"

@@ -46,7 +46,7 @@ typedef struct {
 } shim_sweep_t;
 
 void shim_sweep_init(shim_sweep_t *s, actor_t *me, grpc_t *grpc, const char *socket,
-                     const char *run_dir, uint64_t timer_tag);
+                     const char *tasks, uint64_t timer_tag);
 void shim_sweep_done(shim_sweep_t *s); // after grpc_destroy
 void shim_sweep_schedule(shim_sweep_t *s);
 void shim_sweep_on_timer(shim_sweep_t *s);

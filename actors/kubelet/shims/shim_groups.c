@@ -1,4 +1,4 @@
-#include "actors/kubelet/runtime/shim_groups.h"
+#include "actors/kubelet/shims/shim_groups.h"
 
 typedef struct {
     size_t pods, starts;
