@@ -273,6 +273,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     if (!err && !machine_setup_is_done(&a->vars) && !service_runs(&a->vars) &&
         !fs_is_missing(arena_printf(arena, "%s/" IMPORT_FOLDER, a->vars.data)))
         err = iptables_clean_former_cluster(arena, why);
+    if (!err && a->replaced) err = replacement_drop_damaged_key(&a->vars, why);
     if (!err)
         err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self.name,
                              self.public_key, why);

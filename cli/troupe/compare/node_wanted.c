@@ -91,11 +91,24 @@ const char *node_wanted_dns_ip(const node_wanted_t *w) {
     return ip_parse(dns->spec->clusterip).family ? dns->spec->clusterip : NULL;
 }
 
+// The jumps to KUBE-FIREWALL stay with any proxy.
+static void accept_localnet_guard(const node_wanted_t *w) {
+    static const char *const keys[] = {"iptables chain INPUT of table filter",
+                                       "iptables chain OUTPUT of table filter",
+                                       "ip6tables chain INPUT of table filter",
+                                       "ip6tables chain OUTPUT of table filter"};
+    for (size_t i = 0; i < LENGTH_OF(keys); i++)
+        state_facts_accept(w->wanted, w->real, FACTS_SERVICES, keys[i]);
+}
+
 void node_wanted_add(const node_wanted_t *w) {
     pod_facts_want(w);
     name_facts_want(w);
     if (!state_facts_given(w->real, GIVEN_POD_RANGE)) return;
-    if (w->world->settings.service_mode != SERVICE_MODE_OFF) service_facts_want(w);
+    if (w->world->settings.service_mode != SERVICE_MODE_OFF)
+        service_facts_want(w);
+    else
+        accept_localnet_guard(w);
     policy_facts_want(w);
     route_facts_want(w);
     ingress_facts_want(w);

@@ -14,10 +14,12 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/link/link.h"
 #include "runtime/retry/wait.h"
 #include "store/folder_link.h"
 #include "store/offline.h"
 #include <unistd.h>
+#include <zmq.h>
 
 enum {
     POLL_MS = 500,
@@ -79,6 +81,21 @@ err_t replacement_check_settings(const char *topology, const topology_vars_t *va
 }
 
 // ---- the key ------------------------------------------------------------------------------------
+err_t replacement_drop_damaged_key(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *path = arena_printf(&arena, "%s/keys/%s.cert_secret", vars->config, vars->node);
+    char public_key[LINK_KEY_TEXT], secret_key[LINK_KEY_TEXT], derived[LINK_KEY_TEXT];
+    if (access(path, R_OK)) return ERR_OK;
+    const bool is_sound = !link_read_key(path, "public-key", public_key, NULL) &&
+                          !link_read_key(path, "secret-key", secret_key, NULL) &&
+                          !zmq_curve_public(derived, secret_key) && streq(derived, public_key);
+    explicit_bzero(secret_key, sizeof secret_key);
+    if (is_sound) return ERR_OK;
+    return files_rename(files_real(), path,
+                        arena_printf(&arena, "%s.given-up-%lld", path, (long long)clock_wall_ms()),
+                        why);
+}
+
 static err_t confirm_lost_disk(const replacement_t *r, why_t *why) {
     const char *folder = data_record_find_unmounted(r->arena, r->vars);
     if (!folder) return ERR_OK;

@@ -45,7 +45,8 @@ down m2; echo >> "$WORK/m2/data/store/lineage"
 check "a damaged lineage is given up as advised" obey m2
 check "the recovered master starts" t m2 up -d
 check "and still stops its predecessor" grep -q '^replaces ' "$WORK/m2/data/store/lineage"
-check "the other one is replaced" cluster m1 join "${line[@]}"
+truncate -s 200 "$WORK/m1/config/keys/m1.cert_secret"
+check "the other one is replaced, though its key is damaged" cluster m1 join "${line[@]}"
 down m1 m2
 for h in m1 m2; do check "$h goes back to its former store" t $h accept store "$WORK/$h"/data/store.before-*; done
 check "both serve" both_up
