@@ -32,6 +32,7 @@ static bool join_group(actor_t *me, Cri__PodSandboxConfig *config, uint64_t call
     const shim_request_t request = {.namespace_name = config->metadata->namespace_,
                                     .workload = workload,
                                     .prefix = group_prefix(me),
+                                    .now_ms = actor_now_ms(me),
                                     .pods_max = (size_t)self->args->shim_pods_max};
     const char *group = shim_groups_choose(&self->shim_groups, &request);
     if (!group)

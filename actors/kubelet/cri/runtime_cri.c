@@ -268,9 +268,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
     image_gate_init(&self->gate, me, self->grpc, self->args->data_dir, TAG_GATE);
     if (!is_empty(self->args->socket)) return ERR_OK;
-    shim_sweep_init(&self->shims, me, self->grpc, socket,
-                    arena_printf(actor_arena(me), "%s/" CONTAINERD_TASKS, self->args->run_dir),
-                    TAG_SHIMS);
+    shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
     self->layers = (layer_sync_t){.me = me,
                                   .args = self->args,
                                   .grpc = self->grpc,

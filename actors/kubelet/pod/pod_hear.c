@@ -62,6 +62,7 @@ static void notice_end(actor_t *me, size_t at) {
     pod_container_t *c = &self->containers.at[at];
     if (self->containers_more.at[at].noticed_end) return;
     self->containers_more.at[at].noticed_end = true;
+    pod_remains_end(me, c);
     size_t member = pod_member_at(self, c->name);
     if (member == SIZE_MAX) return;
     pod_member_t *m = &self->members.at[member];
@@ -593,6 +594,8 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_MOUNTS:
     case OP_MOUNTS_GROUP: pod_mounts_answered(me, op, body); break;
     case OP_VOLUMES: pod_mounts_release(me); break;
+    case OP_REMAINS_PAUSE: pod_remains_retry(me, op); break;
+    case OP_REMAINS:
     case OP_LOGS:
     case OP_RELEASE_MOUNTS: break;
     case OP_RESIZE_CGROUP:
@@ -732,6 +735,8 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_POLICY_SETTING:
     case OP_POLICY_RULES: pod_policies_failed(me, op, err, why); break;
     case OP_TELL: actor_timer(me, POD_TAG_TELL, POD_EXIT_LOOK_MS); break;
+    case OP_REMAINS:
+    case OP_REMAINS_PAUSE: pod_remains_failed(me, op); break;
     case OP_LOGS: // they go with the pod then
     case OP_MESSAGE:
     case OP_LOG_TAIL: break;

@@ -54,8 +54,8 @@ enum {
     POD_LOG_READ_BYTES = 40 << 10, // of the log file; two parts of a long line fit in
 };
 
-#define NODE_HOSTS "/etc/hosts"
-#define POD_EVICTED      "Evicted"
+#define NODE_HOSTS  "/etc/hosts"
+#define POD_EVICTED "Evicted"
 
 // What was asked. One answer comes for each (kit: an ask has exactly one outcome).
 typedef enum {
@@ -90,6 +90,8 @@ typedef enum {
     OP_STOP,
     OP_REMOVE,
     OP_LOGS, // deletes the files of a removed container
+    OP_REMAINS,
+    OP_REMAINS_PAUSE, // a timer
     OP_VOLUMES,
     OP_TRACES,
     OP_MESSAGE,
@@ -115,14 +117,14 @@ typedef struct {
     char *member; // a member's name; owned
     uint32_t attempt;
     int64_t grace_s;
-    int64_t began_ms;     // monotonic
-    size_t steps_done;    // OP_PREPARE: when it is answered; 0: all
-    int probe;            // OP_PROBE: probe_kind_t
-    size_t object;        // OP_OBJECT: index in pod_t.objects; OP_ENV_FILE: of the variable
-    bool of_look;         // part of a look: counted there
-    bool may_use_copy;    // OP_STAND_IN: no registry has answered
-    bool has_stand_in;    // OP_FALLBACK
-    bool of_run;          // OP_SANDBOX_STATUS: the last step of running one
+    int64_t began_ms;  // monotonic
+    size_t steps_done; // OP_PREPARE: when it is answered; 0: all
+    int probe;         // OP_PROBE: probe_kind_t
+    size_t object;     // OP_OBJECT: index in pod_t.objects; OP_ENV_FILE: of the variable
+    bool of_look;      // part of a look: counted there
+    bool may_use_copy; // OP_STAND_IN: no registry has answered
+    bool has_stand_in; // OP_FALLBACK
+    bool of_run;       // OP_SANDBOX_STATUS: the last step of running one
 } op_t;
 
 typedef enum { PROBE_STARTUP, PROBE_LIVENESS, PROBE_READINESS, PROBE_KINDS } probe_kind_t;
@@ -131,8 +133,8 @@ typedef struct {
     int successes, failures; // in a row
     int tries;               // of the current probe, that the runtime failed to make
     bool armed, asked;
-    bool has_hung;   // the last try got no answer, although the runtime answered afterwards
-    char *container; // which these are about; owned
+    bool has_hung;      // the last try got no answer, although the runtime answered afterwards
+    char *container;    // which these are about; owned
     bool has_listened;  // a probe had another result than a refused connection
     int64_t regular_ms; // when the next probe is due by the period; an earlier one is an extra
     int64_t wait_ms;    // until the next probe; 0: one period
@@ -165,7 +167,7 @@ typedef struct {
     char **file_values; // while it is created: by the index of its variables; all owned
     size_t file_values_len;
     Core__Container *volume_spec; // of an image volume: name, image and pull policy; owned
-    bool lacks_layers;  // the runtime could not unpack its image: it is pulled again
+    bool lacks_layers;            // the runtime could not unpack its image: it is pulled again
     bool has_new_image; // the fields about its image and its back-offs are still of the old one
 } member_more_t;
 
@@ -219,7 +221,7 @@ typedef struct {
     bool is_busy;             // an ask is open, or the pause after a failure
     bool is_known, was_known; // are_in_force: for this sandbox; ever
     bool are_in_force;
-    bool has_rules; // policy/NODE has confirmed them for this sandbox
+    bool has_rules;           // policy/NODE has confirmed them for this sandbox
     bool has_asked_for_rules; // for this sandbox; `revision` stays then
     uint32_t sandboxes_begun;
     int64_t revision; // at which a policy existed
@@ -246,7 +248,7 @@ typedef struct {
     size_t objects_bytes;              // ConfigMaps and Secrets only
     int64_t fetch_pause_ms;
     int64_t refresh_until_ms; // of pod_refresh_objects; 0: no new container waits
-    size_t steps_done; // while a large pod is prepared by several messages
+    size_t steps_done;        // while a large pod is prepared by several messages
     VEC(pod_files_t) files;
     char *resolv_conf, *hosts; // the node's files; NULL: not read
     unsigned resolv_reads;     // files that were read for resolv_conf
@@ -255,8 +257,8 @@ typedef struct {
     pod_mounts_t mounts;
     char *claims_in_use; // as in the scene
     bool claims_are_held;
-    char *host_ipv6;     // NULL: none
-    size_t looking;            // questions of a look that are open
+    char *host_ipv6; // NULL: none
+    size_t looking;  // questions of a look that are open
     bool look_failed;
     bool looks_again; // a look was wanted while one was under way
     bool looked, leaving, gone, prepared, preparing, sandbox_busy, removing, removed,
@@ -265,9 +267,9 @@ typedef struct {
     int64_t kill_at_ms, sandbox_retry_ms, sandbox_delay_ms;
     int sandbox_reserved_tries, dns_tries, pull_timeouts;
     char last_dns_ip[INET6_ADDRSTRLEN]; // see pod_dns.c; "": none is recorded
-    int64_t prepare_retry_ms;       // wall; 0: preparing the pod has never failed
-    int64_t hold_until_ms;          // wall
-    cgroup_limits_t limits, cgroup; // as in the view
+    int64_t prepare_retry_ms;           // wall; 0: preparing the pod has never failed
+    int64_t hold_until_ms;              // wall
+    cgroup_limits_t limits, cgroup;     // as in the view
     pod_resizing_t resizing;
     pod_policies_t policies;
     char *pending_reason, *pending_message; // why a size is not granted; NULL: all are
@@ -278,10 +280,10 @@ typedef struct {
     char *sandbox_error; // why the last sandbox could not be made; NULL: it was made
     bool has_devices;    // they are ready for the next sandbox
     const void *granted; // Devices__Granted, while a container is configured; else NULL
-    bool stirred;    // something has come since it last settled that was no mere "heard"
-    blob_t *layers;  // ListContainerStatsResponse, while its folders are measured; else NULL
-    blob_t *status;  // packed, as last told
-    bool is_unheard; // something that the kubelet was told did not reach it
+    bool stirred;        // something has come since it last settled that was no mere "heard"
+    blob_t *layers;      // ListContainerStatsResponse, while its folders are measured; else NULL
+    blob_t *status;      // packed, as last told
+    bool is_unheard;     // something that the kubelet was told did not reach it
 } pod_t;
 
 // ---- state ------------------------------------------------------------------------------------
@@ -302,14 +304,15 @@ const Core__ContainerStatus *pod_status_told(const pod_t *self, const char *name
 void pod_adopt_health(pod_t *self, const char *name, const char *id);
 // For a pod that the runtime has lost: takes the ends of its containers from the stored status.
 void pod_keep_stored_ends(pod_t *self, int64_t now_ms);
-// Adds the finished containers that only the stored status still has, so that they do not run again.
+// Adds the finished containers that only the stored status still has, so that they do not run
+// again.
 void pod_recall_finished(pod_t *self, actor_t *me);
 void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms);
 void pod_drop_sandbox(pod_t *self, size_t at);
 void pod_set_waiting(pod_t *self, size_t member, const char *reason,
                      const char *message); // NULL: nothing
 void pod_set_text(const char **field,
-                  const char *value); // an owned string of a container or sandbox
+                  const char *value);        // an owned string of a container or sandbox
 void pod_image_volumes_recheck(pod_t *self); // an image may have been deleted before it was mounted
 void pod_fail(pod_t *self, const char *reason, const char *message); // ends it; reason: a constant
 void pod_clear(pod_t *self);
@@ -334,14 +337,14 @@ void pod_stop_now(actor_t *me, const char *id, int64_t grace_s);
 void pod_create_next(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
 void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
 // Gives up all pulls of the pod if it ends, or if a container that pulls has got another image.
-void pod_abandon_pulls(actor_t *me);            // pod_images.c, as are the next three
+void pod_abandon_pulls(actor_t *me); // pod_images.c, as are the next three
 void pod_get_image(actor_t *me, size_t member);
 void pod_image_on_reply(actor_t *me, const op_t *op, const void *body);
 void pod_image_on_failure(actor_t *me, const op_t *op, err_t err, const char *why);
 void pod_prepare(actor_t *me);
 void pod_report_mount_options(actor_t *me); // those that have no effect
-void pod_change_group(actor_t *me); // the step after that; pod_read_node_files follows
-void pod_read_node_files(actor_t *me); // those that the pod needs; then it is prepared
+void pod_change_group(actor_t *me);         // the step after that; pod_read_node_files follows
+void pod_read_node_files(actor_t *me);      // those that the pod needs; then it is prepared
 void pod_event(actor_t *me, const char *member, const char *type, const char *reason,
                const char *fmt, ...) PRINTF_LIKE(5, 6);
 
@@ -416,6 +419,12 @@ bool pod_grants_hold_container(actor_t *me, size_t member, uint32_t attempt,
 void pod_grants_apply(actor_t *me, Cri__ContainerConfig *config);
 void pod_grants_answered(actor_t *me, const op_t *op, const void *body);
 void pod_grants_refused(actor_t *me, const char *why); // for the sandbox
+
+// ---- processes that the runtime has lost (pod_remains.c) ----------------------------------------
+void pod_remains_end(actor_t *me, const pod_container_t *c); // it is reported as ended
+void pod_remains_failed(actor_t *me, const op_t *op);
+void pod_remains_retry(actor_t *me, const op_t *pause);
+bool pod_remains_may_run(const pod_t *self); // nothing may be created
 
 // ---- limits of disk space (pod_evict.c) ---------------------------------------------------------
 void pod_storage_watch(actor_t *me, int64_t busy_ms); // `busy_ms`: what the last measurement took

@@ -363,7 +363,7 @@ static bool has_emptied_task(const kubelet_args_t *a, const char *tasks) {
     shim_children_t children = {0};
     bool has_any = false;
     shims_find(socket, &shims);
-    shims_find_children(&shims, &children);
+    (void)shims_find_children(&shims, &children);
     for (size_t i = 0; i < shims.len; i++) has_any |= is_emptied(tasks, shims.at[i].id);
     for (size_t i = 0; i < children.len; i++) has_any |= is_emptied(tasks, children.at[i].id);
     vec_done(&children);

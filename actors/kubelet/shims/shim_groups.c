@@ -1,17 +1,21 @@
 #include "actors/kubelet/shims/shim_groups.h"
 
+enum { START_MAX_MS = 5000 };
+
 typedef struct {
     size_t pods, starts;
-    bool has_replica;
+    bool has_replica, may_hang;
 } shim_load_t;
 
-static shim_load_t load_of(const shim_groups_t *groups, const char *group, const char *workload) {
+static shim_load_t load_of(const shim_groups_t *groups, const char *group,
+                           const shim_request_t *request) {
     shim_load_t load = {0};
     for (const shim_member_t *m = groups->at; m && m < groups->at + groups->len; m++) {
         if (!streq(m->group, group)) continue;
         load.pods++;
         load.starts += !m->id;
-        load.has_replica |= streq(m->workload, workload);
+        load.has_replica |= streq(m->workload, request->workload);
+        load.may_hang |= !m->id && request->now_ms - m->began_ms > START_MAX_MS;
     }
     return load;
 }
@@ -29,8 +33,8 @@ const char *shim_groups_choose(const shim_groups_t *groups, const shim_request_t
         if (!m->id || !streq(m->namespace_name, request->namespace_name) ||
             !has_prefix(m->group, request->prefix))
             continue;
-        const shim_load_t load = load_of(groups, m->group, request->workload);
-        if (load.has_replica || load.pods >= request->pods_max) continue;
+        const shim_load_t load = load_of(groups, m->group, request);
+        if (load.may_hang || load.has_replica || load.pods >= request->pods_max) continue;
         if (best && !is_better(load, best_load)) continue;
         best = m->group;
         best_load = load;
@@ -45,7 +49,8 @@ void shim_groups_add(shim_groups_t *groups, const char *group, const shim_reques
                                   .namespace_name = str_dup(request->namespace_name),
                                   .workload = str_dup(request->workload),
                                   .id = id ? str_dup(id) : NULL,
-                                  .call = call};
+                                  .call = call,
+                                  .began_ms = request->now_ms};
     vec_push(groups, member);
 }
 

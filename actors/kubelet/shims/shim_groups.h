@@ -2,7 +2,8 @@
 //
 // A group has the pods of one namespace, so that no pod can delay those of another (pod_shim.h),
 // and one replica of each workload. It takes new pods only while one of its sandboxes runs: two
-// starts or an exit at the same moment could leave two shims with one socket.
+// starts or an exit at the same moment could leave two shims with one socket. A start that
+// takes long may wait for the shim's lock, so its group takes no further pod.
 #pragma once
 #include "runtime/base/vec.h"
 #include <stdint.h>
@@ -11,6 +12,7 @@ typedef struct {
     char *group, *namespace_name, *workload;
     char *id;      // NULL: its start is in progress
     uint64_t call; // the number of that start
+    int64_t began_ms;
 } shim_member_t;
 typedef VEC(shim_member_t) shim_groups_t;
 
@@ -18,6 +20,7 @@ typedef struct {
     const char *namespace_name, *workload;
     const char *prefix; // the groups of the present version of the shim have it
     size_t pods_max;
+    int64_t now_ms;
 } shim_request_t;
 
 // Returns the group that the sandbox shall join, or NULL if it needs a new one. Borrowed.

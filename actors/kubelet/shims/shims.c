@@ -71,9 +71,9 @@ static bool is_shim(const shim_list_t *shims, pid_t pid) {
     return false;
 }
 
-void shims_find_children(const shim_list_t *shims, shim_children_t *out) {
+bool shims_find_children(const shim_list_t *shims, shim_children_t *out) {
     DIR *proc = shims->len ? opendir("/proc") : NULL;
-    if (!proc) return;
+    if (!proc) return false;
     for (const struct dirent *e; (e = readdir(proc));) {
         const pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
         char path[64], text[4096];
@@ -92,11 +92,12 @@ void shims_find_children(const shim_list_t *shims, shim_children_t *out) {
         vec_push(out, child);
     }
     closedir(proc);
+    return true;
 }
 
 // ---- shims of removed sandboxes -----------------------------------------------------------------
-// A shim stays while it has a task. Otherwise containerd is asked for its first sandbox. One that
-// is being created has only a container, so both must be missing.
+// A shim stays while it has a container. Otherwise containerd is asked for its first sandbox. One
+// that is being created has only a container, so both must be missing.
 //
 //     Containers/Get ── not found ─► PodSandboxStatus ── not found ─► SIGKILL
 static void ask_container(shim_sweep_t *s);
@@ -110,15 +111,12 @@ static void go_to_next(shim_sweep_t *s, err_t err) {
 }
 
 // It does not rely on the groups that the runtime's actor remembers.
-static void drop_shims_with_tasks(const shim_sweep_t *s, shim_list_t *shims) {
+static void drop_shims_with_children(shim_list_t *shims) {
     shim_children_t children = {0};
-    shims_find_children(shims, &children);
-    for (size_t i = 0; i < children.len; i++) {
-        CLEANUP(free_charp) char *task = str_printf("%s/%s", s->tasks, children.at[i].id);
+    if (!shims_find_children(shims, &children)) shims->len = 0;
+    for (size_t i = 0; i < children.len; i++)
         for (size_t k = shims->len; k-- > 0;)
-            if (shims->at[k].pid == children.at[i].shim && !fs_is_missing(task))
-                vec_swap_remove(shims, k);
-    }
+            if (shims->at[k].pid == children.at[i].shim) vec_swap_remove(shims, k);
     vec_done(&children);
 }
 
@@ -166,7 +164,7 @@ void shim_sweep_on_timer(shim_sweep_t *s) {
         return;
     }
     shims_find(s->socket, &s->queue);
-    drop_shims_with_tasks(s, &s->queue);
+    drop_shims_with_children(&s->queue);
     ask_container(s);
 }
 
@@ -177,16 +175,11 @@ void shim_sweep_schedule(shim_sweep_t *s) {
 }
 
 void shim_sweep_init(shim_sweep_t *s, actor_t *me, grpc_t *grpc, const char *socket,
-                     const char *tasks, uint64_t timer_tag) {
-    *s = (shim_sweep_t){.me = me,
-                        .grpc = grpc,
-                        .socket = str_dup(socket),
-                        .tasks = str_dup(tasks),
-                        .timer_tag = timer_tag};
+                     uint64_t timer_tag) {
+    *s = (shim_sweep_t){.me = me, .grpc = grpc, .socket = str_dup(socket), .timer_tag = timer_tag};
 }
 
 void shim_sweep_done(shim_sweep_t *s) {
     free(s->socket);
-    free(s->tasks);
     vec_done(&s->queue);
 }

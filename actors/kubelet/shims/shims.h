@@ -31,8 +31,9 @@ typedef VEC(shim_child_t) shim_children_t;
 
 // Returns the length of the container's id in the content of /proc/PID/cgroup, or 0.
 size_t shim_container_id(const char *cgroups, const char **ret_id);
-// Adds the containers and sandboxes whose first process is a child of one of these shims.
-void shims_find_children(const shim_list_t *shims, shim_children_t *out);
+// Adds the containers and sandboxes whose first process is a child of one of these shims. Returns
+// false if it has read no process.
+bool shims_find_children(const shim_list_t *shims, shim_children_t *out);
 
 // A check runs some seconds after its cause, when a shim has had time to exit by itself.
 typedef struct {
@@ -40,13 +41,12 @@ typedef struct {
     grpc_t *grpc;
     char *socket;       // owned; NULL: containerd is not ours, and nothing is checked
     uint64_t timer_tag; // the owner passes this timer on
-    char *tasks;        // owned; containerd's folder of tasks
     shim_list_t queue;  // containerd is being asked about the last one
     bool is_due;
 } shim_sweep_t;
 
 void shim_sweep_init(shim_sweep_t *s, actor_t *me, grpc_t *grpc, const char *socket,
-                     const char *tasks, uint64_t timer_tag);
+                     uint64_t timer_tag);
 void shim_sweep_done(shim_sweep_t *s); // after grpc_destroy
 void shim_sweep_schedule(shim_sweep_t *s);
 void shim_sweep_on_timer(shim_sweep_t *s);

@@ -77,10 +77,13 @@ check "and harms no other" eval 'is_unharmed && shares 7002 7012 && restarts 701
 on m1 kill -9 "$holder"
 
 # ---- the shim is killed ------------------------------------------------------------------------------------------
-third=$(process_of 7003) others=$(process_of '700[45]')
+run sixth 7015 # containerd has not loaded this one at its start
+check "one more pod is in the shim" shares 7002 7015
+sixth=$(process_of 7015) third=$(process_of 7003) others=$(process_of '700[45]')
 on m1 kill -9 "$(shim_of 7002)"
 check "its pods restart" until_true 120 eval "has_new_process 7002 $second && has_new_process 7003 $third && is_ready second && is_ready third"
-check "none of them runs twice" test "$(process_of '700[23]' | wc -l)" = 2
+await 120 has_new_process 7015 "$sixth"
+check "none of them runs twice" test "$(process_of '70(02|03|15)' | wc -l)" = 3
 check "the others go on" test "$(process_of '700[45]')" = "$others"
 
 # ---- no sharing --------------------------------------------------------------------------------------------------

@@ -67,3 +67,13 @@ Test(shim_groups, a_new_list_keeps_the_starts_and_adds_no_sandbox_twice)
     cr_expect_null(shim_groups_find(&groups, "1"));
     cr_expect_eq(groups.len, 1);
 }
+
+Test(shim_groups, a_group_whose_start_hangs_takes_no_further_pod)
+{
+    shim_request_t request = request_of("shop", "mail");
+    add("v2 a", "web", "1", 0);
+    request.now_ms = 6000;
+    cr_expect_not_null(shim_groups_choose(&groups, &request));
+    add("v2 a", "db", NULL, 5);
+    cr_expect_null(shim_groups_choose(&groups, &request));
+}
