@@ -49,7 +49,10 @@ static void note_pause(actor_t *me, const char *node, uint64_t incarnation, int6
                                  .cause = PAUSE_NODE,
                                  .length_ms =
                                      liveness_pause_ms(liveness, node, incarnation, heard_ms)};
-    if (pause.length_ms < actor_timeouts(me)->node_silent_ms) return;
+    const node_life_t *life = map_get(&liveness->nodes, node);
+    if (pause.length_ms < actor_timeouts(me)->node_silent_ms ||
+        pause.length_ms < life->lone_timeout_ms)
+        return;
     ((lives_t *)module_state(me, MODULE_LIVES))->listeners_dirty = true; // for its next check
     mind_absence(me);
     if (liveness_pause_ms(liveness, node, incarnation, heard_ms)) report_pause(me, &pause);
