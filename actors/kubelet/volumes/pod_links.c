@@ -3,6 +3,7 @@
 #include "runtime/base/text.h"
 #include <dirent.h>
 #include <limits.h>
+#include <stdio.h>
 #include <unistd.h>
 
 enum { FOLDER_MODE = 0750 };
@@ -14,7 +15,10 @@ void pod_links_put(const char *path, const char *target) {
     // After a move of the data folder, the old link would lead to stale data.
     char old[PATH_MAX] = "";
     if (readlink(path, old, sizeof old - 1) > 0 && !streq(old, target)) (void)unlink(path);
-    (void)!symlink(target, path);
+    if (symlink(target, path) == 0 || *old) return;
+    // An imported pod keeps its uid, so the former cluster's folder may be in the way.
+    CLEANUP(free_charp) char *aside = str_printf("%s.former", path);
+    if (rmdir(path) == 0 || rename(path, aside) == 0) (void)!symlink(target, path);
 }
 
 // It reads the type from the folder, because the server of a mount in it may not answer.

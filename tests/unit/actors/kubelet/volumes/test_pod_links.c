@@ -47,3 +47,15 @@ Test(pod_links, a_reset_keeps_volumes_and_the_pods_of_another_kubelet)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(pod_links, a_folder_of_a_former_cluster_makes_way)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    char dir[] = "/tmp/troupe-links-XXXXXX", target[16] = "";
+    cr_assert_not_null(mkdtemp(dir));
+    cr_assert_not(fs_make_dirs(AT(VOLUME("empty-dir/a/file")), 0700, NULL));
+    pod_links_put(AT(VOLUME("empty-dir/a")), "/new/a");
+    cr_expect_gt(readlink(AT(VOLUME("empty-dir/a")), target, sizeof target - 1), 0);
+    cr_expect_not(access(AT(VOLUME("empty-dir/a.former/file")), F_OK));
+    host_remove_folder(dir);
+}
