@@ -19,6 +19,7 @@ static void node_free(gc_node_t *n) {
     record_unref(&n->record);
     vec_done(&n->dependents);
     map_done(&n->absent_at);
+    free(n->seen_in);
     free(n->uid);
     free(n);
 }
@@ -167,7 +168,8 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
         return;
     }
     n->kind = kind;
-    n->was_seen = true;
+    free(n->seen_in);
+    n->seen_in = str_dup(is->namespace_);
     map_done(&n->absent_at); // a restore can bring it back
     n->absent_at = (map_t){0};
     n->record = record_ref(is);
@@ -222,8 +224,9 @@ static owner_state_t state_of(const planning_t *p, const gc_node_t *n,
     if (!kind || (kind->namespaced && !*n->record->namespace_)) return OWNER_UNRESOLVED;
     const gc_node_t *owner = map_get(&p->g->nodes, or_empty(ref->uid));
     // Earlier releases kept the dependents of a kind in lower case, so they may be in use.
-    if (!streq(kind->name, or_empty(ref->kind)) && !(owner && owner->was_seen))
-        return OWNER_UNRESOLVED;
+    const bool was_seen = owner && owner->seen_in &&
+                          (!kind->namespaced || streq(owner->seen_in, n->record->namespace_));
+    if (!streq(kind->name, or_empty(ref->kind)) && !was_seen) return OWNER_UNRESOLVED;
     bool is_here = owner && owner->record &&
                    (!kind->namespaced || streq(owner->record->namespace_, n->record->namespace_));
     if (is_here && CANARY(GC_TAKES_LIVING) && owner->record->revision > n->record->revision)

@@ -21,7 +21,7 @@ struct gc_node {
     const kind_t *kind; // NULL: absent, known only as somebody's owner
     record_t *record;   // one reference; NULL: absent
     map_t absent_at;    // the places where a live look did not find it
-    bool was_seen;      // it has had a record
+    char *seen_in;      // the namespace of its last record; NULL: it has had none
     VEC(gc_node_t *) dependents;
 };
 typedef struct {

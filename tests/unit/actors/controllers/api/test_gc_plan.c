@@ -352,6 +352,9 @@ Test(gc_plan, a_kind_in_lower_case_counts_only_for_an_owner_that_was_seen)
     put(&w, "p1", OWNED_BY(0, "rs1") "metadata.ownerReferences[0].kind=replicaset");
     put(&w, "p2", OWNED_BY(0, "rs1") "metadata.ownerReferences[0].apiVersion=apps/v9");
     EXPECT(&w, "p1", "nothing to do\n");
+    put(&w, "rs1", "metadata.namespace=other");
+    EXPECT(&w, "p1", "nothing to do\n");
+    gone(&w, "rs1");
     put(&w, "rs1", "");
     gone(&w, "rs1");
     EXPECT(&w, "p1", "look for replicaset rs1\n");
