@@ -592,6 +592,16 @@ static err_t read_certificate(const tls_options_t *o, gnutls_certificate_credent
     return code < 0 ? why_set(why, ERR_INVALID, "TLS keys: %s", gnutls_strerror(code)) : ERR_OK;
 }
 
+bool tls_can_trust(const char *pem) {
+    const gnutls_datum_t datum = {(unsigned char *)pem, (unsigned)strlen(pem)};
+    gnutls_certificate_credentials_t credentials;
+    if (gnutls_certificate_allocate_credentials(&credentials) < 0) return false;
+    const int count =
+        gnutls_certificate_set_x509_trust_mem(credentials, &datum, GNUTLS_X509_FMT_PEM);
+    gnutls_certificate_free_credentials(credentials);
+    return count > 0;
+}
+
 err_t tls_renew(tls_t *t, const tls_options_t *options, why_t *why) {
     gnutls_certificate_credentials_t fresh = NULL;
     err_t err = read_certificate(options, &fresh, why);

@@ -66,6 +66,7 @@ void tls_destroy(tls_t **tls); // closes every link
 // New connections get the certificate of `options`; those that are open keep theirs. The
 // clients of both are checked against the new `client_ca`.
 err_t tls_renew(tls_t *tls, const tls_options_t *options, why_t *why) MUST_USE;
+bool tls_can_trust(const char *pem); // as `client_ca`: it has certificates, and none is damaged
 uint16_t tls_port(const tls_t *tls);
 int tls_fd(const tls_t *tls); // an epoll descriptor
 void tls_receive(tls_t *tls, int64_t now_ms);

@@ -34,6 +34,9 @@ err_t encryption_start(encryption_t *x, const apiserver_args_t *args, why_t *why
 void encryption_read_again(encryption_t *x, const apiserver_args_t *args) {
     sealed_keys_t *keys = NULL;
     why_t why;
+    // The cluster may have begun to encrypt before this master could restart.
+    if (is_empty(args->encryption_keys) && !is_empty(args->shared_keys))
+        (void)!sealed_keys_read(args->shared_keys, &keys, &why);
     if (read_files(args, &keys, &why) || !keys) return;
     sealed_keys_destroy(&x->of_file);
     x->of_file = keys;

@@ -20,12 +20,12 @@
 #include "cli/troupe/topology/role.h"
 #include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/log.h"
-#include "runtime/crypto/pki.h"
 #include "runtime/crypto/sealed.h"
 #include "runtime/format/ip.h"
 #include "runtime/io/path_probe.h"
 #include "runtime/io/typed_file.h"
 #include "runtime/linux/own_address.h"
+#include "runtime/net/tls.h"
 #include <errno.h>
 #include <unistd.h>
 
@@ -171,8 +171,8 @@ static void check_dns(config_checker_t *c, const checked_actor_t *a) {
 static void check_client_ca(config_checker_t *c, config_place_t at) {
     text_t pem;
     if (at.node && *at.node->text && !path_probe(at.node->text, NULL) &&
-        !typed_file_read(c->arena, at.node->text, &pem, NULL) && !pki_ends_wall_ms(pem.at, pem.len))
-        report(&c->found.warnings, at, "%s has no readable certificate", at.node->text);
+        !typed_file_read(c->arena, at.node->text, &pem, NULL) && !tls_can_trust(text_str(&pem)))
+        report(&c->found.warnings, at, "%s has no certificate, or a damaged one", at.node->text);
 }
 
 static void check_gateway(config_checker_t *c, const checked_actor_t *a) {

@@ -94,6 +94,19 @@ static err_t check_port(arena_t *arena, const topology_t *t, const node_t *value
     return obstacle ? why_set(why, ERR_CONFLICT, "nothing was changed: %s", obstacle) : ERR_OK;
 }
 
+// Thousands of names in a certificate would take minutes at each start.
+static err_t check_lists(const node_t *values, why_t *why) {
+    enum { ITEMS_MAX = 200 };
+    for (const node_t *value = values->first; value; value = value->next) {
+        size_t count = 0;
+        for (const node_t *item = value->first; item; item = item->next) count++;
+        if (count > ITEMS_MAX)
+            return why_set(why, ERR_INVALID, "nothing was changed: %s may have at most %d items",
+                           value->key, ITEMS_MAX);
+    }
+    return ERR_OK;
+}
+
 static err_t next_values(const shared_value_t *v, const topology_t *t, const char *const *words,
                          size_t len, node_t **ret, why_t *why) {
     topology_t typed = *t;
@@ -101,6 +114,7 @@ static err_t next_values(const shared_value_t *v, const topology_t *t, const cha
     err_t err = add_as_flags(v->arena, words, len, &typed, why);
     if (!err) err = check_values(v->arena, &typed, t, why);
     if (!err) err = shared_settings_in_use(v->arena, &typed, &given, why);
+    if (!err) err = check_lists(given, why);
     // Its own files may be the reason for the command.
     if (!err && !shared_settings_in_use(v->arena, t, &in_use, NULL))
         err = shared_settings_keep_keys(v->arena, in_use, given, false, why);

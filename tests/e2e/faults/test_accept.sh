@@ -45,14 +45,22 @@ down m2; echo >> "$WORK/m2/data/store/lineage"
 check "a damaged lineage is given up as advised" obey m2
 check "the recovered master starts" t m2 up -d
 check "and still stops its predecessor" grep -q '^replaces ' "$WORK/m2/data/store/lineage"
-truncate -s 200 "$WORK/m1/config/keys/m1.cert_secret"
-check "the other one is replaced, though its key is damaged" cluster m1 join "${line[@]}"
+check "the other one is replaced" cluster m1 join "${line[@]}"
 down m1 m2
 for h in m1 m2; do check "$h goes back to its former store" t $h accept store "$WORK/$h"/data/store.before-*; done
 check "both serve" both_up
 check "the former cluster" prints_no_line recovered ctl get configmaps
 check "with its Secrets" ctl get secret word
 check "and its settings, on both masters" until_true 60 eval 'accepts m1 current && accepts m2 current'
+
+# ---- the first key of Secrets comes while a master cannot restart
+t m1 rotate secrets --off > /dev/null
+cp "$WORK/m2/config/config.yaml" "$WORK/right.yaml" 2> /dev/null || echo '{}' > "$WORK/right.yaml"; echo 'maxPods: [' > "$WORK/m2/config/config.yaml"
+(umask 077; echo "first $(head -c 32 /dev/urandom | base64)" > "$WORK/keys")
+await 60 t m1 config set "encryptionKeys=$WORK/keys"; await 60 grep first "$WORK/m1/data/settings/in-use.json"
+await 60 ctl create secret generic sealed --from-literal=a=b
+check "it reads the Secrets all the same" until_true 60 ctl_on m2 get secret sealed
+cp "$WORK/right.yaml" "$WORK/m2/config/config.yaml"
 
 # ---- an earlier state of a sound store
 down m2; cp -a "$WORK/m2/data/store" "$WORK/m2/data/store.before-1"; t m2 up -d > /dev/null

@@ -95,6 +95,7 @@ ctl delete machine v > /dev/null; end_host v2
 down b; down m3; await 60 eval 't m2 status | grep "no leader"'
 said=$(t m2 recover --yes)
 machine c; HOST_OF[m3]=c
+truncate -s 200 "$WORK/${HOST_OF[m1]}/config/keys/m1.cert_secret" # a damaged key needs no other command
 for name in m1 m3; do check "after a recovery, $name returns by its line" join_with "${HOST_OF[$name]}" "$(replace_line $name <<< "$said")"; done
 t m3 up -d > /dev/null
 check "the former m3 stops when it returns" until_true 60 eval '{ t m3 status || true; } | grep "its cluster was replaced"'
