@@ -97,13 +97,10 @@ static err_t check_port(arena_t *arena, const topology_t *t, const node_t *value
 // Thousands of names in a certificate would take minutes at each start.
 static err_t check_lists(const node_t *values, why_t *why) {
     enum { ITEMS_MAX = 200 };
-    for (const node_t *value = values->first; value; value = value->next) {
-        size_t count = 0;
-        for (const node_t *item = value->first; item; item = item->next) count++;
-        if (count > ITEMS_MAX)
+    for (const node_t *value = values->first; value; value = value->next)
+        if (value->type == NODE_LIST && node_len(value) > ITEMS_MAX)
             return why_set(why, ERR_INVALID, "nothing was changed: %s may have at most %d items",
                            value->key, ITEMS_MAX);
-    }
     return ERR_OK;
 }
 
