@@ -62,7 +62,6 @@ static void notice_end(actor_t *me, size_t at) {
     pod_container_t *c = &self->containers.at[at];
     if (self->containers_more.at[at].noticed_end) return;
     self->containers_more.at[at].noticed_end = true;
-    pod_remains_end(me, c);
     size_t member = pod_member_at(self, c->name);
     if (member == SIZE_MAX) return;
     pod_member_t *m = &self->members.at[member];
@@ -134,6 +133,7 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     if (c->state == CONTAINER_EXITED) {
         c->stopping = false;
         c->busy &= had_ended; // a removal goes on
+        pod_remains_end(me, at);
         if (!c->cut_off) notice_end(me, at);
     } else {
         seek_end(me, at);

@@ -15,12 +15,15 @@ static void ask_removal(actor_t *me, const char *id) {
     pod_ask_runtime(me, pod_op(self, OP_REMAINS, id, NULL), &request.base, POD_CALL_TIMEOUT_MS);
 }
 
-void pod_remains_end(actor_t *me, const pod_container_t *c) {
-    enum { EXIT_KILLED = 137, EXIT_UNKNOWN = 255 };
-    const pod_t *self = actor_state(me);
-    if (!self->args->kubelet->simulated &&
-        (c->exit_code == EXIT_KILLED || c->exit_code == EXIT_UNKNOWN))
-        ask_removal(me, c->id);
+// These are the codes that containerd makes up. The shim may also have died during the start.
+void pod_remains_end(actor_t *me, size_t at) {
+    enum { EXIT_START_ERROR = 128, EXIT_KILLED = 137, EXIT_UNKNOWN = 255 };
+    pod_t *self = actor_state(me);
+    const int code = self->containers.at[at].exit_code;
+    if (self->args->kubelet->simulated || self->containers_more.at[at].ended_remains) return;
+    if (code != EXIT_START_ERROR && code != EXIT_KILLED && code != EXIT_UNKNOWN) return;
+    self->containers_more.at[at].ended_remains = true;
+    ask_removal(me, self->containers.at[at].id);
 }
 
 void pod_remains_failed(actor_t *me, const op_t *op) {

@@ -174,7 +174,7 @@ typedef struct {
 // What is known of a container beside the plan's part; same index.
 typedef struct {
     uint64_t since;
-    bool message_read, noticed_end;
+    bool message_read, noticed_end, ended_remains;
     int64_t end_look_ms;    // its end was told: looked for this much later, until it shows; 0: none
     int64_t drain_until_ms; // monotonic; its drain is asked for again until then; 0: it is not
     int64_t drain_grace_s;
@@ -421,7 +421,7 @@ void pod_grants_answered(actor_t *me, const op_t *op, const void *body);
 void pod_grants_refused(actor_t *me, const char *why); // for the sandbox
 
 // ---- processes that the runtime has lost (pod_remains.c) ----------------------------------------
-void pod_remains_end(actor_t *me, const pod_container_t *c); // it is reported as ended
+void pod_remains_end(actor_t *me, size_t at); // it is reported as ended
 void pod_remains_failed(actor_t *me, const op_t *op);
 void pod_remains_retry(actor_t *me, const op_t *pause);
 bool pod_remains_may_run(const pod_t *self); // nothing may be created

@@ -227,7 +227,7 @@ void import_plan_print_stop(const import_plan_t *plan, text_t *out) {
     add_lines_of_others(plan, stop_line, stop, out);
     if (plan->other_nodes.len)
         text_addf(out, "\nWhere --prepare has printed another line, type that one%s.\n",
-                  plan->needs_reboots ? ", but end it with the reboot" : "");
+                  plan->needs_reboots ? ",\nwith the reboot in place of k3s-killall.sh" : "");
 }
 
 void import_plan_done(import_plan_t *plan) {

@@ -86,6 +86,19 @@ await 120 has_new_process 7015 "$sixth"
 check "none of them runs twice" test "$(process_of '70(02|03|15)' | wc -l)" = 3
 check "the others go on" test "$(process_of '700[45]')" = "$others"
 
+# The wrapper kills the shim when the runtime has started the second process, which is the pod's container.
+cat > "$WORK/wrapper" << END
+#!/bin/sh
+runc "\$@" || exit
+case " \$* " in *" start "*) echo >> "$WORK/starts"; [ "\$(wc -l < "$WORK/starts")" != 2 ] || kill -9 \$PPID ;; esac
+END
+chmod +x "$WORK/wrapper"
+echo "runtimeHandlers: ['wrapped=$WORK/wrapper']" >> "$WORK/m1/config/kubelet.yaml"; m1_stop; m1_up > /dev/null
+ctl create -f - > /dev/null <<< '{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: wrapped}, handler: wrapped}'
+run cut 7016 '' 'runtimeClassName: wrapped'
+check "a pod whose shim dies in its start runs" until_true 120 is_ready cut
+check "once" test "$(process_of 7016 | wc -l) $(wc -l < "$WORK/starts")" = "1 4"
+
 # ---- no sharing --------------------------------------------------------------------------------------------------
 exec {trial}> "$WORK/m1/run/upgrade-trial"; flock "$trial"
 run early 7013
