@@ -126,6 +126,8 @@ endfunction()
 file(GLOB topologies CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/configs/*.yaml
      ${CMAKE_SOURCE_DIR}/configs/troupe.service)
 troupe_embed(cli/troupe/topology/builtin.c CONFIGS_DIR="${CMAKE_SOURCE_DIR}/configs" ${topologies})
+set(script ${CMAKE_SOURCE_DIR}/actors/proxy/ingress/gateway_api.lua)
+troupe_embed(actors/proxy/ingress/haproxy_table.c SCRIPT_PATH="${script}" ${script})
 set(page_dir ${CMAKE_SOURCE_DIR}/cli/troupectl/ui/page)
 file(GLOB page_files CONFIGURE_DEPENDS ${page_dir}/*)
 troupe_embed(cli/troupectl/ui/ui_files.c PAGE_DIR="${page_dir}" ${page_files})

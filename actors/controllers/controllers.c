@@ -29,6 +29,7 @@ const controller_def_t *const controller_rows[] = {
     &policy_types_controller,  // types in admission policies
     &gateways_controller,      // endpoints of Service kubernetes
     &ingress_controller,       // the class, status and warnings of Ingresses
+    &gateway_api_controller,   // the class, addresses and statuses of the Gateway API
     &helm_controller,          // Jobs for HelmCharts
     &servicecidrs_controller,  // further ranges of services
     &volumes_controller,       // claims and their volumes

@@ -11,6 +11,8 @@
 #include "runtime/client/discovery.h"
 #include "runtime/client/election.h"
 #include "runtime/format/ip.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
+#include "troupe/custom.pb-c.h"
 #include "troupe/deleted.pb-c.h"
 #include "troupe/steps.pb-c.h"
 #include "troupe/store.pb-c.h"
@@ -670,6 +672,13 @@ static ProtobufCMessage *metadata_alone(arena_t *arena, const ProtobufCMessage *
     return slim;
 }
 
+// The controller of the Gateway API reads the contents of its kinds, which may be missing.
+static ProtobufCMessage *with_content(arena_t *arena, const ProtobufCMessage *obj) {
+    Custom__Object *slim = (Custom__Object *)metadata_alone(arena, obj);
+    slim->content = ((const Custom__Object *)obj)->content;
+    return &slim->base;
+}
+
 static void on_any_change(void *arg, const record_t *was, const record_t *is) {
     const following_t *followed = arg;
     controllers_t *self = followed->shell;
@@ -744,7 +753,8 @@ static void follow_others(controllers_t *self) {
                     streq(kind->name, "Event") || following_of(self, kind);
         if (skip) continue;
         follow(self, kind);
-        open_cache(self, self->followed.len - 1, metadata_alone);
+        open_cache(self, self->followed.len - 1,
+                   streq(kind->group, GATEWAY_API_GROUP) ? with_content : metadata_alone);
     }
 }
 

@@ -25,6 +25,7 @@ extern const controller_def_t flowschemas_controller;
 extern const controller_def_t policy_types_controller;
 extern const controller_def_t gateways_controller;
 extern const controller_def_t ingress_controller;
+extern const controller_def_t gateway_api_controller;
 extern const controller_def_t helm_controller;
 extern const controller_def_t servicecidrs_controller;
 extern const controller_def_t volumes_controller;

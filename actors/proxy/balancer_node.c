@@ -4,6 +4,7 @@
 #include "runtime/base/str_list.h"
 #include "runtime/client/load_balancer.h"
 #include "runtime/format/ip.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
 #include "runtime/linux/neighbours.h"
 #include "runtime/linux/own_address.h"
 #include "runtime/retry/backoff.h"
@@ -203,6 +204,27 @@ const char *const *balancer_node_begin_rules(balancer_node_t *self, arena_t *are
     return ips;
 }
 
+const proxy_listener_t *balancer_node_listeners(arena_t *arena, records_t services,
+                                                size_t *ret_len) {
+    VEC(proxy_listener_t) all = {0};
+    for (size_t i = 0; i < services.len; i++) {
+        const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
+        if (!load_balancer_is_of_gateway(service) || !*load_balancer_announcer(service)) continue;
+        const Core__LoadBalancerStatus *status = service->status->loadbalancer;
+        for (size_t k = 0; status && k < status->n_ingress && k < SERVICE_ADDRESSES_MAX; k++)
+            for (size_t n = 0; n < service->spec->n_ports && n < GATEWAY_API_PORTS_MAX; n++) {
+                proxy_listener_t one = {.ip = ip_print(arena, ip_parse(status->ingress[k]->ip)),
+                                        .port = service->spec->ports[n]->port};
+                if (!gateway_api_is_reserved_port(one.port)) vec_push(&all, one);
+            }
+    }
+    const proxy_listener_t *copy =
+        all.len ? arena_dup(arena, all.at, all.len * sizeof *all.at) : NULL;
+    *ret_len = all.len;
+    vec_done(&all);
+    return copy;
+}
+
 bool balancer_node_end_rules(balancer_node_t *self) {
     bool has_new = map_len(&self->closing) > map_len(&self->closed);
     const char *ip;
@@ -258,7 +280,7 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
         refresh_other_ips(self, self->serves_all_addresses && has_service_on_nodes(services));
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
-        if (!load_balancer_is_on_nodes(service)) continue;
+        if (!load_balancer_is_on_nodes(service) || load_balancer_is_of_gateway(service)) continue;
         is_in_use = true;
         for (ip_family_t family = IP_V4; family <= IP_V6; family++)
             find_taken_ports(self, me, service, self->node_ips[family], taken);

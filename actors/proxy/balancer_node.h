@@ -7,6 +7,7 @@
 // Troupe is down. Those of IPv4 are on the loopback device; IPv6 needs them on that of the LAN.
 #pragma once
 #include "actors/proxy/own_ports.h"
+#include "actors/proxy/rules.h"
 #include "runtime/client/informer.h"
 #include "runtime/client/recorder.h"
 #include "runtime/linux/netlink.h"
@@ -59,3 +60,6 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
 const char *const *balancer_node_begin_rules(balancer_node_t *self, arena_t *arena,
                                              records_t services, size_t *ret_len);
 bool balancer_node_end_rules(balancer_node_t *self);
+// Returns the ports of Gateways that must be open at announced addresses.
+const proxy_listener_t *balancer_node_listeners(arena_t *arena, records_t services,
+                                                size_t *ret_len);

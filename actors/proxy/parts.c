@@ -34,9 +34,11 @@ void proxy_parts_resume(proxy_parts_t *parts, actor_t *me, const proxy_args_t *a
 }
 
 void proxy_parts_settle(proxy_parts_t *parts, actor_t *me, const proxy_args_t *args,
-                        const network_settings_t *settings, uint64_t first_tag) {
+                        const network_settings_t *settings, records_t balancers,
+                        uint64_t first_tag) {
     for (size_t i = 0; rows[i]; i++)
         if (!parts->is_started[i] && rows[i]->is_on(settings) &&
-            is_needed(parts, me, i, first_tag + i))
+            (is_needed(parts, me, i, first_tag + i) ||
+             (rows[i]->serves && rows[i]->serves(balancers))))
             start_part(parts, me, args, i);
 }

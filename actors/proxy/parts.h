@@ -13,6 +13,8 @@ typedef struct {
     const kind_t *kind; // the first object of this kind starts it; NULL: the setting alone does
     // Returns true if an earlier run has left state on the machine; may be NULL.
     bool (*has_leftovers)(const proxy_args_t *args);
+    // Returns true if one of the load balancers needs it, too; may be NULL.
+    bool (*serves)(records_t balancers);
 } proxy_part_t;
 
 enum { PROXY_PARTS_MAX = 4 };
@@ -27,4 +29,5 @@ typedef struct {
 void proxy_parts_resume(proxy_parts_t *parts, actor_t *me, const proxy_args_t *args);
 // Uses PROXY_PARTS_MAX tags from `first_tag`. The caller passes messages and timers to `triggers`.
 void proxy_parts_settle(proxy_parts_t *parts, actor_t *me, const proxy_args_t *args,
-                        const network_settings_t *settings, uint64_t first_tag);
+                        const network_settings_t *settings, records_t balancers,
+                        uint64_t first_tag);

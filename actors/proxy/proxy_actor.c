@@ -379,6 +379,8 @@ static void write_iptables(actor_t *me, proxy_t *self) {
         views[i].announced_ips = announced;
         views[i].announced_ips_len = announced_len;
         views[i].ingress_ip = ip_print(arena, self->held.settings.ingress.address);
+        views[i].listeners = balancer_node_listeners(
+            arena, informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY), &views[i].listeners_len);
         iptables_sync_write(&self->iptables[i], me, &views[i]);
     }
     flow_sweep_prepare(&self->flows, views, len);
@@ -488,7 +490,9 @@ static void settle(actor_t *me) {
     follow_mode(me, self, settings.service_mode);
     bool uses_nftables = is_real && choose_nftables(self, settings.service_mode);
     if (is_real) start_ipv6(me, self, &settings);
-    if (is_real) proxy_parts_settle(&self->parts, me, self->args, &settings, TAG_PARTS);
+    if (is_real)
+        proxy_parts_settle(&self->parts, me, self->args, &settings,
+                           informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY), TAG_PARTS);
     if (informer_is_synced(self->nodes))
         route_sync_settle(&self->routes, me,
                           &(route_sync_input_t){self->node, own_ip(self, first_family(self)),

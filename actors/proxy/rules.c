@@ -432,6 +432,11 @@ static void close_announced_ips(build_t *b) {
                       "-A %s -p tcp -m conntrack --ctorigdstport 443 -j RETURN\n",
                       of[i].chain, of[i].chain);
     }
+    for (size_t i = 0; i < v->listeners_len; i++) // but no node port or host port of that number
+        if ((one = map_get(&by_ip, v->listeners[i].ip)))
+            text_addf(&one->open_ports,
+                      "-A %s -p tcp -m conntrack ! --ctstate DNAT --ctorigdstport %d -j RETURN\n",
+                      one->chain, v->listeners[i].port);
     for (size_t i = 0; map_len(&by_ip) && i < v->ports_len; i++)
         for (size_t k = 0; k < v->ports[i].external_ips_len; k++)
             if ((one = map_get(&by_ip, v->ports[i].external_ips[k])))

@@ -52,6 +52,11 @@ static inline suspect_t proxy_port_suspect(const proxy_port_t *port) {
 }
 
 typedef struct {
+    const char *ip;
+    int port;
+} proxy_listener_t;
+
+typedef struct {
     const char *cluster_cidr;  // pods: traffic from elsewhere is masqueraded; "" : none is known
     const char *service_cidr;  // "" : nothing is rejected for having no service
     const proxy_port_t *ports; // sorted by ns, service, port_name, protocol
@@ -65,6 +70,8 @@ typedef struct {
     const char *const *announced_ips;
     size_t announced_ips_len;
     const char *ingress_ip; // the one of them that has the ports 80 and 443; may be NULL
+    const proxy_listener_t *listeners; // of Gateways, at those addresses
+    size_t listeners_len;
 } proxy_view_t;
 enum { PROXY_FAMILIES = 2 }; // IPv4, then IPv6
 

@@ -20,6 +20,19 @@ static const char *message_if(const Core__Service *service, const char *reason) 
                : NULL;
 }
 
+bool load_balancer_is_of_gateway(const Core__Service *service) {
+    return is_balanced(service) &&
+           streq(or_empty(service->spec->loadbalancerclass), LOAD_BALANCER_CLASS) &&
+           streq(or_empty(object_label(&service->base, LOAD_BALANCER_PROXY_LABEL)),
+                 LOAD_BALANCER_OF_GATEWAY);
+}
+
+bool load_balancer_has_gateway(records_t services) {
+    for (size_t i = 0; i < services.len; i++)
+        if (load_balancer_is_of_gateway(RECORD_AS(Core__Service, services.at[i]))) return true;
+    return false;
+}
+
 bool load_balancer_is_on_nodes(const Core__Service *service) {
     return message_if(service, LOAD_BALANCER_ON_NODES);
 }
@@ -49,8 +62,9 @@ bool load_balancer_lists_port(const Core__Service *service, const char *port_nam
 }
 
 bool load_balancer_has_web_port(const Core__Service *service) {
-    return load_balancer_lists_port(service, "80/TCP") ||
-           load_balancer_lists_port(service, "443/TCP");
+    return (load_balancer_lists_port(service, "80/TCP") ||
+            load_balancer_lists_port(service, "443/TCP")) &&
+           !load_balancer_is_of_gateway(service);
 }
 
 const char *load_balancer_announcer(const Core__Service *service) {

@@ -15,12 +15,17 @@
 // The Service that has the setting ingressAddress.
 #define LOAD_BALANCER_OF_INGRESS_NAME "troupe-ingress"
 #define LOAD_BALANCER_OF_INGRESS      "kube-system/" LOAD_BALANCER_OF_INGRESS_NAME
-// A node with this condition does not get that address.
+// A Service with this label and value has the address of a Gateway. HAProxy serves its ports.
+#define LOAD_BALANCER_PROXY_LABEL     "service.kubernetes.io/service-proxy-name"
+#define LOAD_BALANCER_OF_GATEWAY      "troupe-gateway"
+// A node with this condition gets none of those addresses.
 #define LOAD_BALANCER_NO_INGRESS      "IngressNotServed"
 // The annotation with the addresses that a restored Service had.
 #define LOAD_BALANCER_FORMER_KEY      "troupe.io/former-addresses"
 
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
+bool load_balancer_is_of_gateway(const Core__Service *service);
+bool load_balancer_has_gateway(records_t services);
 // Returns true if each node serves the service's ports on its own address.
 bool load_balancer_is_on_nodes(const Core__Service *service);
 // The message of that condition is the record of the ports that the service holds. Its spec may

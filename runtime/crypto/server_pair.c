@@ -86,6 +86,18 @@ err_t server_pair_from_secret(const Core__Secret *secret, text_t *pem, why_t *wh
     return add_with_key(chain.at, (unsigned)chain.len, key, pem, why);
 }
 
+char *server_pair_bundle(const char *pem) {
+    CLEANUP(foreign_certs_done) foreign_certs_t certs = {0};
+    text_t out = TEXT_HEAP;
+    why_t why;
+    if (foreign_bundle_read(bytes_of_str(pem), &certs, &why)) return NULL;
+    for (size_t i = 0; i < certs.len; i++) {
+        char *cert CLEANUP(free_charp) = pki_print_cert(certs.at[i]);
+        if (cert) text_add(&out, cert);
+    }
+    return out.at;
+}
+
 err_t server_pair_self_signed(const char *common_name, text_t *pem, why_t *why) {
     pki_pair_t pair CLEANUP(pki_pair_done) = {0};
     int code = pki_make_self_signed(common_name, &pair);

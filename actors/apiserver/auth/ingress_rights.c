@@ -1,6 +1,7 @@
 #include "actors/apiserver/auth/ingress_rights.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/ingress/ingress_class.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
 
 static const void *find(arena_t *arena, const cache_t *cache, const kind_t *k, const char *path) {
     const cached_t *cached = cache_get(cache, k, path);
@@ -33,6 +34,15 @@ static bool is_named(arena_t *arena, const cache_t *cache, const char *ns, const
     return false;
 }
 
+// The controller lists a Secret only for an accepted listener, and with the grant that it needs.
+static bool is_of_listener(arena_t *arena, const cache_t *cache, const char *key) {
+    const Core__ConfigMap *list =
+        find(arena, cache, &configmap_kind, GATEWAY_API_NAMESPACE "/" GATEWAY_API_MAP);
+    for (size_t i = 0; list && i < list->n_data; i++)
+        if (streq(or_empty(list->data[i]->value), key)) return true;
+    return false;
+}
+
 bool ingress_rights_allow(const cache_t *cache, const access_t *what) {
     if (!cache || what->path || !streq(what->verb, "get") || !is_empty(what->group) ||
         !streq(what->plural, "secrets") || !is_empty(what->subresource) || is_empty(what->ns) ||
@@ -41,9 +51,9 @@ bool ingress_rights_allow(const cache_t *cache, const access_t *what) {
     arena_t arena CLEANUP(arena_done) = {0};
     const Core__ConfigMap *settings =
         find(&arena, cache, &configmap_kind, NETWORK_SETTINGS_NAMESPACE "/" NETWORK_SETTINGS_NAME);
-    const Core__Secret *secret =
-        find(&arena, cache, &secret_kind, arena_printf(&arena, "%s/%s", what->ns, what->name));
+    const char *key = arena_printf(&arena, "%s/%s", what->ns, what->name);
+    const Core__Secret *secret = find(&arena, cache, &secret_kind, key);
     return network_settings_of(settings).has_ingress && secret &&
            streq(or_empty(secret->type), "kubernetes.io/tls") &&
-           is_named(&arena, cache, what->ns, what->name);
+           (is_named(&arena, cache, what->ns, what->name) || is_of_listener(&arena, cache, key));
 }

@@ -7,6 +7,7 @@
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/base/text.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
 #include "runtime/io/proxy_roles.h"
 
 // ---- the rules of the cluster's own parts -------------------------------------------------------
@@ -63,11 +64,14 @@ RULES(network_settings_rules) = {
 // events as its kubelet.
 RULES(ingress_rules) = {
     RULE(MAY(READ), GROUP("networking.k8s.io"), ON("ingresses", "ingressclasses")),
+    RULE(MAY("watch"), GROUP(GATEWAY_API_GROUP),
+         ON("gatewayclasses", "gateways", "listenersets", "referencegrants", "backendtlspolicies",
+            "httproutes", "grpcroutes", "tlsroutes", "tcproutes")),
     RULE(MAY("create", "patch"), GROUP(""), ON("events")),
 };
 RULES(ingress_certificates_rules) = {
     RULE(MAY(READ), GROUP(""), ON("configmaps"),
-         WORDS(n_resourcenames, resourcenames, INGRESS_CERTIFICATES_NAME))};
+         WORDS(n_resourcenames, resourcenames, INGRESS_CERTIFICATES_NAME, GATEWAY_API_MAP))};
 // Whose keys a machine accepts.
 RULES(machines_rules) = {RULE(MAY(READ), GROUP("cluster.troupe.io"), ON("machines"))};
 RULES(machines_timeouts_rules) = {RULE(MAY(READ), GROUP(""), ON("configmaps"),

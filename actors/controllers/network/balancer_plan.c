@@ -57,7 +57,7 @@ static bool is_of_ingress(const Core__Service *s) {
 static bool can_serve(const balancer_view_t *view, const Core__Service *s,
                       const balancer_candidate_t *node) {
     return node->is_eligible && (node->ip.family || node->ipv6.family) &&
-           !(node->lacks_ingress && is_of_ingress(s)) &&
+           !(node->lacks_ingress && (is_of_ingress(s) || load_balancer_is_of_gateway(s))) &&
            (!is_local(s) || view->has_endpoint(view->has_endpoint_arg, s, node->name));
 }
 
@@ -102,11 +102,12 @@ static const char *pod_with_port(const balancer_planner_t *p, const Core__Servic
     return NULL;
 }
 
+#define INGRESSES "the Ingresses"
 static void reserve_web_ports(balancer_planner_t *p) {
     for (size_t i = 0; i < p->view->services_len; i++)
         if (load_balancer_has_web_port(p->view->services[i])) return;
-    map_put(&p->port_owners, "80/TCP", (void *)"the Ingresses");
-    map_put(&p->port_owners, "443/TCP", (void *)"the Ingresses");
+    map_put(&p->port_owners, "80/TCP", (void *)INGRESSES);
+    map_put(&p->port_owners, "443/TCP", (void *)INGRESSES);
 }
 
 // The port of an unused tunnel stays free: users run their own WireGuard behind a LoadBalancer.
@@ -140,17 +141,18 @@ static void reserve_ports(balancer_planner_t *p) {
 }
 
 // Takes all ports of the service, or none. Returns NULL, or what prevents it. `address` is "" for
-// those of the nodes.
+// those of the nodes. Gateways share these with each other and with the Ingresses.
 static const char *take_ports(balancer_planner_t *p, const Core__Service *s, const char *address,
                               bool checks_pods) {
-    const char *label = service_label(p->arena, s);
+    const bool shares = !*address && load_balancer_is_of_gateway(s);
+    const char *label = shares ? "a Gateway" : service_label(p->arena, s);
     const char **keys = ARENA_ARRAY(p->arena, const char *, s->spec->n_ports + 1);
     for (size_t i = 0; i < s->spec->n_ports; i++) {
         const char *port = port_name(p->arena, s->spec->ports[i]);
         keys[i] = arena_printf(p->arena, "%s%s%s", address, *address ? " " : "", port);
         const char *owner = checks_pods ? pod_with_port(p, s, port) : NULL;
         if (!owner) owner = map_get(&p->port_owners, keys[i]);
-        if (owner && !streq(owner, label))
+        if (owner && !streq(owner, label) && !(shares && streq(owner, INGRESSES)))
             return arena_printf(p->arena, "port %s is used by %s", keys[i], owner);
     }
     for (size_t i = 0; i < s->spec->n_ports; i++) map_put(&p->port_owners, keys[i], (void *)label);

@@ -87,12 +87,9 @@ void certificate_files_done(certificate_files_t *files, actor_t *me) {
 // ---- fetching -----------------------------------------------------------------------------------
 
 static void read_list(certificate_files_t *files, const Core__ConfigMap *list) {
-    void *value;
-    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &value);)
-        *((secret_file_t *)value)->wanted_id = 0;
     for (size_t i = 0; list && i < list->n_data; i++) {
         const char *key = or_empty(list->data[i]->value);
-        if (strchr(key, '/'))
+        if (strchr(key, '/') && !strchr(or_empty(list->data[i]->key), '.'))
             snprintf(entry_of(files, key)->wanted_id, SERVER_PAIR_ID_BYTES, "%s",
                      or_empty(list->data[i]->key));
     }
@@ -114,10 +111,14 @@ static void fetch_missing(certificate_files_t *files, actor_t *me, map_t *namesp
     }
 }
 
-void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list) {
+void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list,
+                            const Core__ConfigMap *of_gateways) {
     const char *key;
     void *value;
+    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &value);)
+        *((secret_file_t *)value)->wanted_id = 0;
     read_list(files, list);
+    read_list(files, of_gateways);
     for (size_t at = 0; map_next(&files->secrets, &at, &key, &value);) {
         secret_file_t *file = value;
         if (*file->wanted_id || file->ask_id || *file->tried_id) continue;

@@ -32,8 +32,9 @@ void certificate_files_init(certificate_files_t *files, const char *folder, uint
 void certificate_files_done(certificate_files_t *files, actor_t *me); // the files stay
 // Call it while no HAProxy starts: a missing file would fail the start for all namespaces.
 void certificate_files_delete_replaced(certificate_files_t *files);
-// Drops what `list` does not name any more, and fetches what is missing. `list` may be NULL.
-void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list);
+// Drops what the lists do not name any more, and fetches what is missing. Each may be NULL.
+void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list,
+                            const Core__ConfigMap *of_gateways);
 // Takes the outcome of an ask: a reply, or NULL. Returns false if the fetch has to be repeated.
 bool certificate_files_fetched(certificate_files_t *files, actor_t *me, const message_t *msg,
                                const Api__Reply *reply);

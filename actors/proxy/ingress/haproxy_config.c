@@ -1,4 +1,5 @@
 #include "actors/proxy/ingress/haproxy_config.h"
+#include "actors/proxy/ingress/haproxy_table.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
@@ -212,11 +213,16 @@ static void add_log(text_t *out, ingress_log_t log) {
     "'^(forwarded|x[-_]real[-_]ip|x[-_]forwarded[-_]" \
     "(for|host|method|port|prefix|proto|server|uri|tls[-_]client[-_]cert.*))$'"
 
-// The headers of a trusted proxy stay, and so do those that the old process has set.
-static void add_forwarded(text_t *out, const ingress_settings_t *settings) {
+// The line is not ended.
+static void add_trusted(text_t *out, const ingress_settings_t *settings) {
     text_add(out, settings->trusted_len ? "  acl trusted src" : "  acl trusted always_false");
     for (size_t i = 0; i < settings->trusted_len; i++)
         text_addf(out, " %s", cidr_print(out->arena, settings->trusted[i]));
+}
+
+// The headers of a trusted proxy stay, and so do those that the old process has set.
+static void add_forwarded(text_t *out, const ingress_settings_t *settings, bool has_gateways) {
+    add_trusted(out, settings);
     text_add(
         out,
         "\n"
@@ -237,29 +243,149 @@ static void add_forwarded(text_t *out, const ingress_settings_t *settings) {
         " unless passed_on || trusted { req.hdr(x-forwarded-host) -m found }\n"
         "  http-request set-header X-Forwarded-Proto %[var(req.scheme)]"
         " unless passed_on || trusted { req.hdr(x-forwarded-proto) -m found }\n"
-        "  acl keeps_port req.hdr(x-forwarded-port) -m found\n"
-        "  http-request set-header X-Forwarded-Port 443 if !keeps_port is_https\n"
-        "  http-request set-header X-Forwarded-Port 80 if !keeps_port\n"
-        "  http-request set-var(txn.client) req.hdr_ip(x-real-ip)\n");
+        "  acl keeps_port req.hdr(x-forwarded-port) -m found\n");
+    if (has_gateways)
+        text_add(out, "  http-request set-header X-Forwarded-Port %[dst_port]"
+                      " if !keeps_port !{ dst_port 80 443 }\n");
+    text_add(out, "  http-request set-header X-Forwarded-Port 443 if !keeps_port is_https\n"
+                  "  http-request set-header X-Forwarded-Port 80 if !keeps_port\n"
+                  "  http-request set-var(txn.client) req.hdr_ip(x-real-ip)\n");
 }
+
+// ---- the ports of Gateways ----------------------------------------------------------------------
+// A port with only HTTP belongs to the frontend "ingress". Any other one belongs to "ports", which
+// passes each connection to a backend, or to a socket of HAProxy itself:
+//
+//     ports ─► plain, ingress-tls, or the id of an HTTPS listener ─► ingress
+//           ─► the id of a listener that ends TLS ─► terminated ─► the backend of a TLSRoute
+
+static char port_is_direct, port_is_passed_on;
+
+imap_t haproxy_config_ports(const ingress_plan_t *plan) {
+    imap_t ports = {0};
+    if (!plan->gateways || plan->served.len) {
+        imap_put(&ports, HAPROXY_HTTP_PORT, &port_is_direct);
+        imap_put(&ports, HAPROXY_HTTPS_PORT, &port_is_direct);
+    }
+    for (size_t i = 0; plan->gateways && i < plan->gateways->listeners.len; i++) {
+        const gateway_api_listener_t *l = plan->gateways->listeners.at[i];
+        if (l->is_open && (l->mode != GATEWAY_API_MODE_HTTP || l->port == HAPROXY_HTTPS_PORT))
+            imap_put(&ports, (uint64_t)l->port, &port_is_passed_on);
+        else if (l->is_open && !imap_get(&ports, (uint64_t)l->port))
+            imap_put(&ports, (uint64_t)l->port, &port_is_direct);
+    }
+    return ports;
+}
+
+static const char *ingress_tls(arena_t *arena, const haproxy_host_t *host) {
+    return arena_printf(arena, " ssl crt-list %s/" HAPROXY_CERTIFICATE_LIST " alpn h2,http/1.1",
+                        host->folder);
+}
+
+static void add_binds(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan,
+                      const char *which) {
+    static const char *const addresses[][2] = {{"0.0.0.0", ""}, {"::", " v6only"}};
+    CLEANUP(imap_done) imap_t ports = haproxy_config_ports(plan);
+    uint64_t port;
+    void *kind;
+    for (size_t i = 0; i < (host->has_ipv6 ? 2 : 1); i++)
+        for (size_t at = 0; imap_next(&ports, &at, &port, &kind);) {
+            if (kind != which || imap_get(&host->closed_ports, port)) continue;
+            bool has_tls = port == HAPROXY_HTTPS_PORT && kind == &port_is_direct;
+            text_addf(out, "  bind %s:%d%s%s\n", addresses[i][0], (int)port, addresses[i][1],
+                      has_tls ? ingress_tls(out->arena, host) : "");
+        }
+}
+
+// The line is not ended.
+static void add_socket(text_t *out, const haproxy_host_t *host, const char *name) {
+    text_addf(out, "  bind unix@%s/" HAPROXY_ROOT "/%s mode 600 %s", host->folder, name,
+              host->lacks_account ? arena_printf(out->arena, "uid %d", HAPROXY_OWN_ID)
+                                  : "user haproxy");
+}
+
+static void add_terminators(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan,
+                            gateway_api_mode_t mode) {
+    for (size_t i = 0; i < plan->gateways->listeners.len; i++) {
+        const gateway_api_listener_t *l = plan->gateways->listeners.at[i];
+        if (l->mode != mode || !gateway_api_has_certificates(l)) continue;
+        add_socket(out, host, l->id);
+        text_addf(out, " name %s accept-proxy ssl", l->id);
+        for (size_t k = 0; k < l->secrets_len; k++)
+            text_addf(out, " crt %s", certificate_file(out->arena, host, l->secret_keys[k]));
+        text_add(out, mode == GATEWAY_API_MODE_HTTPS ? " alpn h2,http/1.1\n" : "\n");
+    }
+}
+
+static void add_inner_backend(text_t *out, const char *name) {
+    text_addf(out, "backend %s\n  mode tcp\n  server own unix@/%s send-proxy-v2\n", name, name);
+}
+
+// A frontend needs a socket, also while no listener uses it. A connection that is passed on takes
+// three file descriptors, so one address gets its share earlier than in add_shares.
+static void add_streams(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
+    static const char choice[] = "  tcp-request content reject unless { var(txn.to) -m found }\n"
+                                 "  use_backend %[var(txn.to)]\n";
+    text_add(out, "frontend ports\n  mode tcp\n");
+    add_binds(out, host, plan, &port_is_passed_on);
+    add_socket(out, host, "ports");
+    text_add(out, "\n");
+    add_trusted(out, &host->settings);
+    text_addf(out,
+              "\n  tcp-request connection track-sc0 src table ingress\n"
+              "  tcp-request connection reject if { sc0_conn_cur gt %d } { fe_conn gt %d }"
+              " !trusted\n"
+              "  tcp-request inspect-delay 30s\n"
+              "  tcp-request content lua.connection\n"
+              "  tcp-request content accept if { var(txn.to) -m found }\n"
+              "  tcp-request content reject unless { req.ssl_hello_type 1 }\n"
+              "  tcp-request content lua.hello\n"
+              "%sfrontend terminated\n  mode tcp\n",
+              CONNECTIONS_PER_ADDRESS, FDS_UNSHARED / 4, choice);
+    add_terminators(out, host, plan, GATEWAY_API_MODE_TERMINATE);
+    add_socket(out, host, "terminated");
+    text_addf(out,
+              "\n  tcp-request content lua.terminated\n"
+              "%sbackend closed\n  mode tcp\n  tcp-request content reject\n",
+              choice);
+    add_inner_backend(out, "plain");
+    add_inner_backend(out, "ingress-tls");
+    for (size_t i = 0; i < plan->gateways->listeners.len; i++)
+        if (gateway_api_has_certificates(plan->gateways->listeners.at[i]))
+            add_inner_backend(out, plan->gateways->listeners.at[i]->id);
+}
+
+// `req.place` is "ADDRESS:PORT|SOCKET" of the client's connection, also behind the old process.
+static void add_gateway_sockets(text_t *out, const haproxy_host_t *host,
+                                const ingress_plan_t *plan) {
+    add_socket(out, host, "plain");
+    text_add(out, " accept-proxy\n");
+    add_socket(out, host, "ingress-tls");
+    text_addf(out, " accept-proxy%s\n", ingress_tls(out->arena, host));
+    add_terminators(out, host, plan, GATEWAY_API_MODE_HTTPS);
+    text_add(out, "  http-request set-var-fmt(req.place) %[dst]:%[dst_port]|%[so_name]\n"
+                  "  http-request set-var(req.place) str(*:80|) if passed_on\n"
+                  "  http-request set-var(req.place) str(*:443|) if passed_on"
+                  " !{ req.hdr(x-troupe-port-80) -m found }\n"
+                  "  http-request set-var(req.place) req.fhdr(x-troupe-place) if passed_on\n"
+                  "  http-request del-header X-Troupe-Place\n"
+                  "  http-response lua.response if { var(txn.has_changes) -m found }\n");
+}
+
+// ---- the frontend of HTTP -----------------------------------------------------------------------
 
 // After a reload the old process still holds idle connections, but its servers are no longer
 // updated. So it passes their last requests on to the new process, by the socket "successor".
 // Clients of HTTP/2 get a GOAWAY frame instead.
-static void add_listeners(text_t *out, const haproxy_host_t *host) {
-    static const char *const addresses[][2] = {{"0.0.0.0", ""}, {"::", " v6only"}};
+static void add_listeners(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     text_add(out, "frontend ingress\n");
-    for (size_t i = 0; i < (host->has_ipv6 ? 2 : 1); i++)
-        text_addf(out,
-                  "  bind %s:80%s\n"
-                  "  bind %s:443%s ssl crt-list %s/" HAPROXY_CERTIFICATE_LIST " alpn h2,http/1.1\n",
-                  addresses[i][0], addresses[i][1], addresses[i][0], addresses[i][1], host->folder);
-    text_addf(out, "  bind unix@%s/" HAPROXY_ROOT "/next.sock id 100 mode 600 %s\n", host->folder,
-              host->lacks_account ? arena_printf(out->arena, "uid %d", HAPROXY_OWN_ID)
-                                  : "user haproxy");
+    add_binds(out, host, plan, &port_is_direct);
+    add_socket(out, host, "next.sock id 100");
+    text_add(out, "\n");
     add_log(out, host->settings.log);
     text_add(out, "  acl passed_on so_id 100\n");
-    add_forwarded(out, &host->settings);
+    if (plan->gateways) add_gateway_sockets(out, host, plan);
+    add_forwarded(out, &host->settings, plan->gateways);
     text_add(
         out,
         "  http-response set-header Server troupe unless { res.hdr(server) -m found }\n"
@@ -289,6 +415,15 @@ static void add_shares(text_t *out) {
               FDS_UNSHARED, FDS_FOR_REQUESTS);
 }
 
+static void add_gateway_lookup(text_t *out, const char *condition) {
+    text_addf(out,
+              "  http-request lua.request if !routed%s\n"
+              "  http-request deny deny_status 500 if { var(req.has_failed) -m found }\n",
+              condition);
+}
+
+// On the nodes' ports 80 and 443, Gateways come after the Ingresses that name the host, and before
+// those that name none. Any other site has no Ingresses.
 static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     static const char *const hosts[] = {"var(req.host),concat(|",
                                         "var(req.host),field(2,.,0),concat(!", "str(|),concat("};
@@ -300,7 +435,17 @@ static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_p
                   "  http-request set-var(req.lower) var(req.path),bytes(0,%d),lower,hex\n"
                   "  acl fenced var(req.fence) -m found\n",
                   INGRESS_PATH_MAX_BYTES);
+    if (plan->gateways) {
+        text_addf(out,
+                  "  acl of_gateway var(req.place),field(1,|),map_str(%s/" HAPROXY_TABLE
+                  ") -m found\n"
+                  "  acl of_gateway var(req.place) -m reg :(?!80[|]|443[|])[0-9]+[|]\n",
+                  host->folder);
+        add_gateway_lookup(out, " of_gateway");
+        text_add(out, "  http-request deny deny_status 404 if !routed of_gateway\n");
+    }
     for (size_t i = 0; i < LENGTH_OF(hosts); i++) {
+        if (plan->gateways && i == LENGTH_OF(hosts) - 1) add_gateway_lookup(out, "");
         if (has_fences)
             text_addf(out,
                       "  http-request set-var(req.fence_key) %s,req.lower)\n"
@@ -347,6 +492,9 @@ static void add_routing(text_t *out, const haproxy_host_t *host, const ingress_p
              "  option http-server-close\n"
              "  http-request set-header X-Troupe-Port-80 1 if { var(req.scheme) -m str http }\n"
              "  server next unix@/next.sock\n");
+    if (!plan->gateways) return;
+    text_add(out, "  http-request set-header X-Troupe-Place %[var(req.place)]\n");
+    add_streams(out, host, plan);
 }
 
 // `servers` NULL: they are left out.
@@ -356,8 +504,14 @@ static void add_backends(text_t *out, const ingress_plan_t *plan,
     for (size_t i = 0; i < plan->backends.len; i++) {
         const ingress_upstream_t *backend = &plan->backends.at[i];
         text_addf(out, "backend %s\n", backend->name);
+        bool is_tcp = backend->protocol == INGRESS_PROTOCOL_TCP;
+        if (is_tcp) text_add(out, "  mode tcp\n");
+        if (plan->gateways && !is_tcp)
+            text_add(out, "  http-request set-timeout server var(req.timeout)"
+                          " if { var(req.timeout) -m found }\n");
         if (haproxy_servers_have_affinity(backend))
-            text_add(out, "  balance hdr(x-real-ip)\n  hash-type consistent\n");
+            text_addf(out, "  balance %s\n  hash-type consistent\n",
+                      is_tcp ? "source" : "hdr(x-real-ip)");
         for (; servers && next < servers->len && servers->at[next].backend == backend->name; next++)
             text_addf(out, "  server %s %s\n", servers->at[next].name, servers->at[next].arguments);
     }
@@ -368,6 +522,8 @@ static size_t count_old_processes(const ingress_plan_t *plan, const haproxy_serv
     enum { OLD_MAX = 8, OLD_MAX_KIB = 512 << 10, BACKEND_KIB = 8, SERVER_KIB = 4, SECRET_KIB = 40 };
     size_t kib =
         1 + plan->routes.len + plan->backends.len * BACKEND_KIB + servers->len * SERVER_KIB;
+    if (plan->gateways)
+        kib += plan->gateways->rows.len + plan->gateways->listeners.len * SECRET_KIB;
     for (size_t i = 0; i < plan->certificates.len; i++)
         if (!i ||
             !streq(plan->certificates.at[i].secret_key, plan->certificates.at[i - 1].secret_key))
@@ -380,6 +536,17 @@ static uint64_t hash_more(uint64_t hash, const char *text) {
     return hash_fnv64a_more(hash, text, strlen(text) + 1);
 }
 
+void haproxy_config_place_authorities(arena_t *arena, const char *folder, const map_t *refused,
+                                      ingress_plan_t *plan) {
+    for (size_t i = 0; i < plan->backends.len; i++) {
+        ingress_upstream_t *backend = &plan->backends.at[i];
+        if (!backend->authority) continue;
+        backend->authority_path =
+            arena_printf(arena, "%s/" HAPROXY_AUTHORITIES "/%s", folder, backend->authority_id);
+        if (map_get(refused, backend->authority_id)) backend->port = NULL;
+    }
+}
+
 haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host,
                                       const ingress_plan_t *plan,
                                       const haproxy_servers_t *servers) {
@@ -388,13 +555,20 @@ haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host
                              .old_processes_max = count_old_processes(plan, servers)};
     text_t start = {.arena = arena}, empty = {.arena = arena}, filled = {.arena = arena};
     add_global(&start, host);
+    if (plan->gateways) {
+        files.table = haproxy_table_render(arena, plan);
+        files.script =
+            haproxy_table_script(arena, arena_printf(arena, "%s/" HAPROXY_TABLE, host->folder));
+        text_addf(&start, "  lua-load-per-thread %s/" HAPROXY_SCRIPT "\n", host->folder);
+    }
     add_defaults(&start, &host->settings);
-    add_listeners(&start, host);
+    add_listeners(&start, host, plan);
     add_routing(&start, host, plan);
     add_backends(&empty, plan, NULL);
     add_backends(&filled, plan, servers);
     uint64_t hash = hash_more(hash_more(HASH_FNV64_START, files.routes), files.certificate_list);
     hash = hash_more(hash_more(hash, text_str(&start)), text_str(&empty));
+    if (files.script) hash = hash_more(hash, files.script);
     if (host->bundle) hash = hash_more(hash, host->bundle);
     files.version = arena_printf(arena, "%016llx", (unsigned long long)hash);
     files.config = arena_printf(arena, "global\n  description %s\n%s%s", files.version,

@@ -1,7 +1,7 @@
 // haproxy_config - renders the plan as the files that HAProxy reads at its start. Pure.
 //
 // Paths are written in hexadecimal, and only into the map. Hosts and the names of backends are DNS
-// names. No other text of a user is in these files.
+// names. The table of the Gateways has encoded text. No other text of a user is in these files.
 #pragma once
 #include "actors/proxy/ingress/haproxy_servers.h"
 #include "runtime/api/helpers/network_settings.h"
@@ -13,10 +13,14 @@
 #define HAPROXY_CERTIFICATE_LIST "certificates.list"
 #define HAPROXY_CERTIFICATES     "certificates" // a folder of ID.pem
 #define HAPROXY_SELF_SIGNED      "self-signed.pem"
+#define HAPROXY_TABLE            "gateways.map"
+#define HAPROXY_SCRIPT           "gateways.lua"
+#define HAPROXY_AUTHORITIES      "authorities" // a folder with a file for each id
 #define HAPROXY_SOCKET           "admin.sock"
 #define HAPROXY_ROOT             "root"     // the folder that HAProxy sees as /
 #define HAPROXY_LOG_SOCKET       "log.sock" // in HAPROXY_ROOT
 
+enum { HAPROXY_HTTP_PORT = 80, HAPROXY_HTTPS_PORT = 443 };
 enum { HAPROXY_OWN_ID = 65523 }; // Debian and systemd give it to no user
 
 typedef struct {
@@ -28,14 +32,22 @@ typedef struct {
     bool lacks_account; // the machine has no user and group "haproxy"
     const char *bundle; // the single file's folder, so that an upgrade reloads; NULL: none
     ingress_settings_t settings;
+    imap_t closed_ports; // with Gateways: those that HAProxy cannot have
 } haproxy_host_t;
 
 typedef struct {
     const char *config, *routes, *certificate_list;
-    // A hash of all but the servers, which HAProxy reports. Only a reload changes it.
+    const char *table, *script; // NULL: there are no Gateways
+    // A hash of all but the servers and the table, which HAProxy reports. Only a reload changes
+    // it.
     const char *version;
     size_t old_processes_max; // after a reload; fewer with a large configuration
 } haproxy_files_t;
 
+// Sets the paths of the backends' authorities. A backend whose id is in `refused` gets no traffic.
+void haproxy_config_place_authorities(arena_t *arena, const char *folder, const map_t *refused,
+                                      ingress_plan_t *plan);
+// Returns the ports that the plan needs as the keys of a map. *returned*
+imap_t haproxy_config_ports(const ingress_plan_t *plan);
 haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host,
                                       const ingress_plan_t *plan, const haproxy_servers_t *servers);

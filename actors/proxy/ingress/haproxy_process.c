@@ -15,7 +15,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { STAT_MAX_BYTES = 1024, FOLDER_MAX_BYTES = 72 };
+enum { STAT_MAX_BYTES = 1024, FOLDER_MAX_BYTES = 72, CONFIG_MAX_BYTES = 256 << 20 };
 
 // ---- processes ----------------------------------------------------------------------------------
 
@@ -121,6 +121,16 @@ static char *mark_path(const char *folder) {
     return str_printf("%.*s/" PORT_WAIT_FILE, (int)(strrchr(folder, '/') - folder), folder);
 }
 
+bool haproxy_process_are_ports_marked(const char *folder) {
+    char *mark CLEANUP(free_charp) = mark_path(folder);
+    return !access(mark, F_OK);
+}
+
+void haproxy_process_mark_ports(const char *folder) {
+    char *mark CLEANUP(free_charp) = mark_path(folder);
+    (void)!fs_replace_unsynced(mark, "", 0, 0644, NULL);
+}
+
 void haproxy_process_unmark_ports(const char *folder) {
     char *mark CLEANUP(free_charp) = mark_path(folder);
     (void)unlink(mark);
@@ -132,6 +142,22 @@ static bool has_process(const char *folder) {
     const bool has = found.len;
     vec_done(&found);
     return has;
+}
+
+haproxy_port_t haproxy_process_find_port(const char *folder, int port, const char *errors) {
+    if (try_port("0.0.0.0", (uint16_t)port) != EADDRINUSE &&
+        try_port("::", (uint16_t)port) != EADDRINUSE)
+        return HAPROXY_PORT_FREE;
+    char *path CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CONFIG, folder);
+    char *line CLEANUP(free_charp) = str_printf("  bind 0.0.0.0:%d", port);
+    char *refusal CLEANUP(free_charp) = str_printf(":%d]", port);
+    text_t config CLEANUP(text_done) = TEXT_HEAP;
+    (void)fs_read(path, CONFIG_MAX_BYTES, &config, NULL);
+    const char *at = text_str(&config);
+    while ((at = strstr(at, line)) && !strchr(" \n", at[strlen(line)])) at++;
+    return at && !(strstr(errors, "cannot bind") && strstr(errors, refusal)) && has_process(folder)
+               ? HAPROXY_PORT_OWN
+               : HAPROXY_PORT_TAKEN;
 }
 
 err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, port_wait_t *wait,
@@ -148,13 +174,12 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
             (try_port("0.0.0.0", ports[i]) == EADDRINUSE || try_port("::", ports[i]) == EADDRINUSE))
             taken = ports[i];
     }
-    char *mark CLEANUP(free_charp) = mark_path(folder);
     const port_wait_view_t view = {.now_ms = now_ms,
                                    .is_taken = taken,
-                                   .is_marked = !access(mark, F_OK)};
+                                   .is_marked = haproxy_process_are_ports_marked(folder)};
     const port_wait_action_t action = port_wait_step(wait, view);
     if (action == PORT_WAIT_START) {
-        (void)unlink(mark);
+        haproxy_process_unmark_ports(folder);
         return ERR_OK;
     }
     if (action == PORT_WAIT_KEEP_FREE)
@@ -162,8 +187,7 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
                        "another program had port 80 or 443, and has %d minutes to start again; to "
                        "end this wait, run `sudo troupe accept ports`",
                        PORT_WAIT_FREE_MS / 60000);
-    if (action == PORT_WAIT_MARK && !has_process(folder))
-        (void)!fs_replace_unsynced(mark, "", 0, 0644, NULL);
+    if (action == PORT_WAIT_MARK && !has_process(folder)) haproxy_process_mark_ports(folder);
     return why_set(why, ERR_CONFLICT,
                    "another program listens on port %d; stop it, or run `troupe config set "
                    "ingress=off`",
@@ -199,13 +223,43 @@ err_t haproxy_process_make_folder(const char *folder, why_t *why) {
     return err;
 }
 
-err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files, why_t *why) {
+// Deletes the files with an id as their name that the configuration does not use.
+static void remove_unused(const char *folder, const char *inner, const char *config) {
+    char *path CLEANUP(free_charp) = str_printf("%s/%s", folder, inner);
+    DIR *dir = opendir(path);
+    for (struct dirent *entry; dir && (entry = readdir(dir));) {
+        char *file CLEANUP(free_charp) = str_printf("%s/%s", path, entry->d_name);
+        if (!entry->d_name[strspn(entry->d_name, "0123456789abcdef")] &&
+            !strstr(config, entry->d_name))
+            (void)unlink(file);
+    }
+    if (dir) closedir(dir);
+}
+
+static err_t write_gateway_files(const char *folder, const ingress_plan_t *plan,
+                                 const haproxy_files_t *files, why_t *why) {
+    char *authorities CLEANUP(free_charp) = str_printf("%s/" HAPROXY_AUTHORITIES, folder);
+    remove_unused(folder, HAPROXY_ROOT, files->config);
+    remove_unused(folder, HAPROXY_AUTHORITIES, files->config);
+    err_t err = fs_make_dirs(authorities, 0700, why);
+    for (size_t i = 0; !err && i < plan->backends.len; i++) {
+        const ingress_upstream_t *backend = &plan->backends.at[i];
+        if (backend->authority)
+            err = write_file(authorities, backend->authority_id, backend->authority, why);
+    }
+    if (!err) err = write_file(folder, HAPROXY_SCRIPT, files->script, why);
+    return err ? err : write_file(folder, HAPROXY_TABLE, files->table, why);
+}
+
+err_t haproxy_process_write_files(const char *folder, const ingress_plan_t *plan,
+                                  const haproxy_files_t *files, why_t *why) {
     char *self_signed CLEANUP(free_charp) = str_printf("%s/" HAPROXY_SELF_SIGNED, folder);
     text_t pem CLEANUP(text_done) = TEXT_HEAP;
     err_t err = haproxy_process_make_folder(folder, why);
     if (!err && access(self_signed, F_OK) != 0)
         err = server_pair_self_signed("Troupe ingress default certificate", &pem, why);
     if (!err && pem.len) err = write_file(folder, HAPROXY_SELF_SIGNED, pem.at, why);
+    if (!err && files->table) err = write_gateway_files(folder, plan, files, why);
     if (!err) err = write_file(folder, HAPROXY_ROUTES, files->routes, why);
     if (!err) err = write_file(folder, HAPROXY_CERTIFICATE_LIST, files->certificate_list, why);
     return err ? err : write_file(folder, HAPROXY_CONFIG, files->config, why);

@@ -30,10 +30,15 @@ void haproxy_process_free_ports(const char *folder, const own_ports_t *own);
 // short time ago (port_wait.h).
 err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, port_wait_t *wait,
                                   int64_t now_ms, why_t *why) MUST_USE;
+typedef enum { HAPROXY_PORT_FREE, HAPROXY_PORT_OWN, HAPROXY_PORT_TAKEN } haproxy_port_t;
+// `errors` are those of HAProxy's last start.
+haproxy_port_t haproxy_process_find_port(const char *folder, int port, const char *errors);
+bool haproxy_process_are_ports_marked(const char *folder);
+void haproxy_process_mark_ports(const char *folder);
 void haproxy_process_unmark_ports(const char *folder);
 err_t haproxy_process_make_folder(const char *folder, why_t *why) MUST_USE;
-err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files,
-                                  why_t *why) MUST_USE;
+err_t haproxy_process_write_files(const char *folder, const ingress_plan_t *plan,
+                                  const haproxy_files_t *files, why_t *why) MUST_USE;
 // Writes a configuration with these `bind` lines, and returns the command that only checks it.
 // HAProxy reports up to 50 wrong lines. Returns NULL if the file cannot be written.
 const char *const *haproxy_process_prepare_trial(arena_t *arena, const char *folder,

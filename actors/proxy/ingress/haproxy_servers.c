@@ -19,6 +19,7 @@ typedef struct {
 } haproxy_protocol_t;
 
 static haproxy_protocol_t protocol_of(const ingress_upstream_t *backend, int pod_port) {
+    if (backend->authority) return (haproxy_protocol_t){"-tls", " ssl alpn h2,http/1.1"};
     if (backend->protocol == INGRESS_PROTOCOL_H2C) return (haproxy_protocol_t){"-h2c", " proto h2"};
     if (backend->protocol == INGRESS_PROTOCOL_TLS ||
         (backend->protocol == INGRESS_PROTOCOL_BY_PORT && pod_port % 1000 == HTTPS_PORT))
@@ -52,6 +53,11 @@ static void add_slice(arena_t *arena, haproxy_servers_t *servers, const ingress_
                       const Discovery__EndpointSlice *slice, bool wants_terminating) {
     int port = target_port(backend, slice);
     haproxy_protocol_t protocol = protocol_of(backend, port);
+    if (backend->authority)
+        protocol.arguments =
+            arena_printf(arena, "%s verify required ca-file %s sni str(%s) verifyhost %s",
+                         protocol.arguments, backend->authority_path, backend->server_name,
+                         backend->server_name);
     for (size_t i = 0; port && i < slice->n_endpoints; i++) {
         const Discovery__Endpoint *endpoint = slice->endpoints[i];
         ip_t ip = ip_parse(endpoint->n_addresses ? endpoint->addresses[0] : NULL);

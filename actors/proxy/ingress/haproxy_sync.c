@@ -1,4 +1,5 @@
 #include "actors/proxy/ingress/haproxy_sync.h"
+#include "actors/proxy/ingress/haproxy_table.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/retry/backoff.h"
@@ -84,16 +85,17 @@ static void stop_others(const haproxy_sync_t *s, pid_t kept) {
 }
 
 // `running` 0: there is no process to take the sockets from.
-static void start_process(haproxy_sync_t *s, actor_t *me, const haproxy_files_t *files,
+static void start_process(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wanted,
                           pid_t running) {
+    const haproxy_files_t *files = wanted->files;
     int64_t now_ms = actor_now_ms(me);
     if (now_ms < s->reload_allowed_ms)
         return actor_timer(me, s->tag + TAG_AGAIN, s->reload_allowed_ms - now_ms);
     if (!running) stop_others(s, 0);
-    if (!running &&
+    if (!running && !files->table && // with Gateways, the files have only usable ports
         haproxy_process_check_ports(s->folder, s->own_ports, &s->ports, now_ms, &s->problem))
         return fail(s, me, "PortTaken");
-    if (haproxy_process_write_files(s->folder, files, &s->problem))
+    if (haproxy_process_write_files(s->folder, wanted->plan, files, &s->problem))
         return fail(s, me, "HAProxyFailed");
     size_t old = limit_old_processes(s, files->old_processes_max);
     s->reload_allowed_ms = now_ms + RELOAD_PAUSE_MS + (int64_t)old * OLD_PROCESS_PAUSE_MS;
@@ -146,21 +148,38 @@ static void watch_process(haproxy_sync_t *s, actor_t *me, pid_t pid) {
 static void ask(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wanted,
                 const char *commands) {
     arena_t *arena = actor_arena(me);
+    s->asks_table = wanted->files->table;
+    if (s->asks_table)
+        commands = arena_printf(arena, "%sshow map %s/" HAPROXY_TABLE ";", commands, s->folder);
     err_t err =
         haproxy_socket_ask(&s->socket, me, arena_printf(arena, "%s/" HAPROXY_SOCKET, s->folder),
                            arena_printf(arena, "%s" HAPROXY_QUERY "\n", commands), &s->problem);
     if (!err)
         actor_timer(me, s->tag + TAG_ANSWER, ANSWER_TIMEOUT_MS);
     else if (err == ERR_NOT_FOUND)
-        start_process(s, me, wanted->files, 0);
+        start_process(s, me, wanted, 0);
     else
         fail(s, me, "HAProxyFailed");
+}
+
+// Rows may name backends that only the wanted version has, and that need their servers first.
+static void compare_table(const haproxy_sync_t *s, arena_t *arena, const haproxy_files_t *files,
+                          haproxy_difference_t *d) {
+    if (!s->asks_table || !files->table || *d->commands || !streq(d->version, files->version))
+        return;
+    haproxy_table_difference_t rows =
+        haproxy_table_compare(arena, text_str(&s->socket.answer), files->table,
+                              arena_printf(arena, "%s/" HAPROXY_TABLE, s->folder));
+    d->commands = rows.commands;
+    d->changes_len += rows.changes_len;
+    if (*rows.commands) d->deletions = "";
 }
 
 static void on_answer(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wanted) {
     arena_t *arena = actor_arena(me);
     haproxy_difference_t d =
         haproxy_servers_compare(arena, text_str(&s->socket.answer), wanted->plan, wanted->servers);
+    compare_table(s, arena, wanted->files, &d);
     haproxy_socket_close(&s->socket, me);
     uint64_t sent_hash = s->commands_hash, hash = hash_words(d.commands, strlen(d.commands));
     s->has_answer = false;
@@ -180,7 +199,7 @@ static void on_answer(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wa
         s->commands_hash = hash;
         ask(s, me, wanted, arena_printf(arena, "%s%s", d.commands, d.deletions));
     } else if (has_no_effect || prefers_reload || is_outdated) {
-        start_process(s, me, wanted->files, d.pid);
+        start_process(s, me, wanted, d.pid);
     } else {
         s->failures = 0;
     }
@@ -207,6 +226,7 @@ void haproxy_sync_on_fd(haproxy_sync_t *s, actor_t *me, int fd) {
     if (fd == s->socket.fd) {
         s->has_answer = haproxy_socket_read(&s->socket);
         if (s->has_answer) actor_timer_cancel(me, s->tag + TAG_ANSWER);
+        if (s->has_answer) actor_unwatch_fd(me, fd); // the owner may wait for a watch first
     } else if (fd == s->pid_fd) {
         on_process_exit(s, me);
     } else if (child_ready(&s->starter, me, fd) == CHILD_DONE) {

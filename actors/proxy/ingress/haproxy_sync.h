@@ -2,6 +2,7 @@
 //
 //     query ─► no answer ──────────► start ──┐
 //       ▲      other servers ──────► commands, with the next query
+//       │      another table ──────► the same, if the version is the wanted one
 //       │      another version ────► reload ─┤
 //       └────────────────────────────────────┘
 //
@@ -26,7 +27,7 @@ typedef struct {
     haproxy_socket_t socket;
     child_t starter;
     port_wait_t ports;
-    bool is_due, is_pausing, has_answer;
+    bool is_due, is_pausing, has_answer, asks_table;
     pid_t pid, replaced_pid; // 0: none
     int pid_fd;
     uint64_t commands_hash; // of the last ones sent; 0: none

@@ -2,7 +2,9 @@
 #include "actors/proxy/ingress/access_log.h"
 #include "actors/proxy/ingress/certificate_files.h"
 #include "actors/proxy/ingress/certificate_names.h"
+#include "actors/proxy/ingress/gateway_api_follow.h"
 #include "actors/proxy/ingress/haproxy_sync.h"
+#include "actors/proxy/ingress/listener_ports.h"
 #include "actors/proxy/ingress/request_counts.h"
 #include "actors/proxy/share_events.h"
 #include "runtime/base/hash.h"
@@ -23,7 +25,9 @@ enum {
     TAG_SLICES,
     TAG_LIST,
     TAG_COUNTS,
-    TAG_SECRET,
+    TAG_PORTS,
+    TAG_GATEWAYS,
+    TAG_SECRET = TAG_GATEWAYS + GATEWAY_API_FOLLOW_TAGS,
     TAG_EVENTS = TAG_SECRET + CERTIFICATE_FILES_TAGS,
     TAG_SHARES,
     TAG_HAPROXY = TAG_SHARES + SHARE_EVENTS_TAGS, // and the tags after it
@@ -40,8 +44,11 @@ typedef struct {
     const char *node;
     char *folder;
     informers_t informers;
-    informer_t *settings, *ingresses, *classes;
-    informer_t *services, *slices, *list; // they are started with the first Ingress of our class
+    informer_t *settings, *ingresses, *classes, *services;
+    informer_t *slices, *list; // they are started with the first Ingress or Gateway of our class
+    gateway_api_follow_t gateways;
+    listener_ports_t ports;
+    map_t refused_authorities; // by id
     network_held_t held;
     recorder_t recorder;
     share_events_t shares;
@@ -52,6 +59,7 @@ typedef struct {
     request_counts_t counts;
     map_t used_services; // by key
     bool is_dirty;       // it stays set while HAProxy is not wanted
+    bool has_ingresses;  // that this node serves
     bool follows_backends, is_removed, is_list_dirty;
     uint64_t config_hash;
     int64_t first_start_ms; // at the latest; 0: no start is waiting
@@ -93,6 +101,10 @@ static void on_slice(void *arg, const record_t *was, const record_t *is) {
     self->is_dirty |= is_used_slice(self, was) || is_used_slice(self, is);
 }
 
+static void on_settings(void *arg, const record_t *was, const record_t *is) {
+    ((ingress_t *)arg)->gateways.is_dirty = true;
+}
+
 static void on_list(void *arg, const record_t *was, const record_t *is) {
     ((ingress_t *)arg)->is_list_dirty = true;
 }
@@ -101,7 +113,8 @@ static void on_message(actor_t *me, const message_t *msg, const void *body) {
     ingress_t *self = actor_state(me);
     bool is_reply = streq(msg->type, api__reply__descriptor.name);
     if (recorder_handle(&self->recorder, me, msg, body) ||
-        recorder_handle(&self->shares.recorder, me, msg, body))
+        recorder_handle(&self->shares.recorder, me, msg, body) ||
+        gateway_api_follow_handle(&self->gateways, me, msg, body))
         return;
     if (msg->tag != TAG_SECRET) {
         informers_handle(&self->informers, me, msg, body);
@@ -119,13 +132,14 @@ static void on_message(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_timer(actor_t *me, uint64_t tag) {
     ingress_t *self = actor_state(me);
-    if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag))
+    if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag) ||
+        gateway_api_follow_timer(&self->gateways, me, tag))
         return;
     if (tag == TAG_COUNTS) // the sync kills an HAProxy that hangs
         self->haproxy.is_due |= !request_counts_on_timer(&self->counts, me);
     else if (tag == TAG_SECRET || certificate_files_on_timer(&self->certificates, me, tag))
         self->is_list_dirty = true;
-    else if (share_events_on_timer(&self->shares, me, tag))
+    else if (tag == TAG_PORTS || share_events_on_timer(&self->shares, me, tag))
         self->is_dirty = true;
     else if (tag >= TAG_HAPROXY)
         haproxy_sync_on_timer(&self->haproxy, me, tag);
@@ -167,6 +181,7 @@ static ingress_plan_t make_plan(actor_t *me, ingress_t *self) {
     view.find_service = find_service;
     view.secret_problem = secret_problem;
     view.arg = self;
+    if (!self->has_ingresses) view.ingresses_len = 0;
     return ingress_plan(actor_arena(me), &view);
 }
 
@@ -218,7 +233,7 @@ static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
     Node__HostFinding finding = {.base.descriptor = &node__host_finding__descriptor,
                                  .name = "",
                                  .text = ""};
-    if (cause && self->haproxy.pid) {
+    if (cause && self->haproxy.pid && self->haproxy.failures) {
         finding.name = "IngressOutdated";
         finding.text =
             arena_printf(arena, "this node serves earlier Ingresses, also deleted ones: %s", cause);
@@ -251,11 +266,33 @@ static void report_rejected(actor_t *me, ingress_t *self) {
     map_done(&self->certificates.rejected);
 }
 
+// HAProxy's TLS library may refuse an authority that ours accepts. Its backends then get no
+// traffic.
+static bool refuse_authorities(actor_t *me, ingress_t *self) {
+    const gateway_api_plan_t *plan = &self->gateways.plan;
+    const char *errors = text_str(&self->haproxy.starter.errors);
+    bool has_found = false;
+    for (size_t i = 0; i < plan->backends.len; i++) {
+        const ingress_upstream_t *backend = &plan->backends.at[i];
+        if (!backend->authority ||
+            !strstr(errors, arena_printf(actor_arena(me), "/%s", backend->authority_id)) ||
+            map_put(&self->refused_authorities, backend->authority_id, self))
+            continue;
+        recorder_event(&self->recorder, me, &service_kind, &backend->service->base, NULL,
+                       EVENT_WARNING, "InvalidCertificate",
+                       "node %s: HAProxy refuses the authorities of the BackendTLSPolicy",
+                       self->node);
+        has_found = true;
+    }
+    return has_found;
+}
+
 // After an upgrade, HAProxy may refuse a certificate that has passed its trial. It then starts
 // without that one.
 static void report_problem(actor_t *me, ingress_t *self) {
     const char *reason = x_steal(&self->haproxy.problem_reason), *text = self->haproxy.problem.text;
-    if (certificate_files_reject(&self->certificates, text)) {
+    listener_ports_doubt(&self->ports);
+    if (certificate_files_reject(&self->certificates, text) || refuse_authorities(me, self)) {
         haproxy_sync_retry_now(&self->haproxy);
         actor_settle_again(me);
         return;
@@ -278,7 +315,6 @@ static void report_problem(actor_t *me, ingress_t *self) {
 static void follow_backends(actor_t *me, ingress_t *self) {
     if (self->follows_backends) return;
     self->follows_backends = true;
-    informer_start(self->services, me);
     informer_start(self->slices, me);
     informer_start(self->list, me);
 }
@@ -290,6 +326,8 @@ static void remove_haproxy(actor_t *me, ingress_t *self) {
     certificate_files_done(&self->certificates, me);
     access_log_close(&self->log, me);
     request_counts_stop(&self->counts, me);
+    listener_ports_done(&self->ports);
+    imap_done(&self->host.closed_ports);
     haproxy_process_remove(self->folder);
     tell_finding(me, self, NULL);
     self->config_hash = self->reported_hash = 0;
@@ -304,18 +342,65 @@ static void sync_certificates(actor_t *me, ingress_t *self) {
         informer_get(self->list, INGRESS_CERTIFICATES_NAMESPACE, INGRESS_CERTIFICATES_NAME);
     certificate_files_try(&self->certificates, me);
     if (map_len(&self->certificates.rejected)) report_rejected(me, self);
-    if (self->is_list_dirty || self->certificates.has_changed)
+    if (self->is_list_dirty || self->gateways.has_new_list || self->certificates.has_changed)
         certificate_files_sync(&self->certificates, me,
-                               list ? RECORD_AS(Core__ConfigMap, list) : NULL);
+                               list ? RECORD_AS(Core__ConfigMap, list) : NULL,
+                               gateway_api_follow_published(&self->gateways));
     if (!child_is_running(&self->haproxy.starter))
         certificate_files_delete_replaced(&self->certificates);
-    self->is_dirty |= self->certificates.has_changed;
-    self->is_list_dirty = self->certificates.has_changed = false;
+    self->gateways.is_dirty |= self->certificates.has_changed;
+    self->is_dirty |= self->gateways.is_dirty;
+    self->is_list_dirty = self->gateways.has_new_list = self->certificates.has_changed = false;
+}
+
+static void report_port(actor_t *me, ingress_t *self, const ingress_plan_t *plan, int port) {
+    const char *text =
+        arena_printf(actor_arena(me),
+                     "node %s does not serve port %d, because another program has "
+                     "it; after you have stopped that, run `sudo troupe accept ports`",
+                     self->node, port);
+    const Core__Service *last = NULL;
+    log_warn(actor_address(me), "%s", text);
+    for (size_t i = 0; i < plan->gateways->listeners.len; i++) {
+        const gateway_api_listener_t *l = plan->gateways->listeners.at[i];
+        if (!l->is_open || l->port != port || l->parent->gateway->service == last) continue;
+        last = l->parent->gateway->service;
+        recorder_event(&self->recorder, me, &service_kind, &last->base, NULL, EVENT_WARNING,
+                       "PortTaken", "%s", text);
+    }
+}
+
+static void sync_ports(actor_t *me, ingress_t *self, const ingress_plan_t *plan) {
+    imap_t closed = {0};
+    uint64_t port;
+    if (plan->gateways)
+        closed = listener_ports_update(&self->ports, plan, actor_now_ms(me),
+                                       text_str(&self->haproxy.starter.errors));
+    else
+        listener_ports_done(&self->ports);
+    for (size_t at = 0; plan->gateways && imap_next(&closed, &at, &port, NULL);)
+        if (!imap_get(&self->host.closed_ports, port)) report_port(me, self, plan, (int)port);
+    if (imap_len(&closed)) actor_timer(me, TAG_PORTS, self->ports.again_ms);
+    imap_done(&self->host.closed_ports);
+    self->host.closed_ports = closed;
+}
+
+// Another closed port is no finding: any tenant could ask for one, and so move all addresses.
+static const char *closed_web_port(const ingress_t *self) {
+    return imap_get(&self->host.closed_ports, HAPROXY_HTTP_PORT) ||
+                   imap_get(&self->host.closed_ports, HAPROXY_HTTPS_PORT)
+               ? "another program has port 80 or 443; stop it, and run `sudo troupe accept ports`"
+               : NULL;
 }
 
 static void sync_haproxy(actor_t *me, ingress_t *self) {
     arena_t *arena = actor_arena(me);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
+    const gateway_api_plan_t *gateways =
+        gateway_api_follow_plan(&self->gateways, &self->held.settings);
+    if (gateways) gateway_api_plan_merge(gateways, &plan);
+    haproxy_config_place_authorities(arena, self->folder, &self->refused_authorities, &plan);
+    sync_ports(me, self, &plan);
     haproxy_servers_t servers = find_servers(me, self, &plan);
     certificate_names_apply(arena, &plan, certificate_names, self);
     self->host.settings = self->held.settings.ingress;
@@ -324,6 +409,7 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
     request_counts_start(&self->counts, me);
     haproxy_files_t files = haproxy_config_render(arena, &self->host, &plan, &servers);
     uint64_t hash = hash_words(files.config, strlen(files.config));
+    if (files.table) hash = hash_words_more(hash, files.table, strlen(files.table));
     self->haproxy.is_due |= hash != self->config_hash;
     self->config_hash = hash;
     self->is_dirty = false;
@@ -332,22 +418,35 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
     vec_done(&servers);
 }
 
+// Returns true if HAProxy is wanted, and all that it needs is known.
+static bool follow_wanted(actor_t *me, ingress_t *self) {
+    const records_t balancers = informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY);
+    const bool has_gateways = load_balancer_has_gateway(balancers);
+    self->has_ingresses =
+        ingress_follow_has_served(actor_arena(me), self->ingresses, self->classes) &&
+        !ingress_follow_port_owner(balancers);
+    if (!has_gateways) gateway_api_follow_stop(&self->gateways, me);
+    if (!has_gateways && !self->has_ingresses) {
+        remove_haproxy(me, self);
+        return false;
+    }
+    follow_backends(me, self);
+    return (!has_gateways || gateway_api_follow_start(&self->gateways, me)) &&
+           informer_is_synced(self->slices) && informer_is_synced(self->list);
+}
+
 static void settle(actor_t *me) {
     ingress_t *self = actor_state(me);
     if (!network_follow_is_known(self->settings)) return;
-    if (!network_follow_held(&self->held, self->settings).has_ingress)
+    if (!network_follow_held(&self->held, self->settings).has_ingress) {
+        gateway_api_follow_stop(&self->gateways, me);
         return remove_haproxy(me, self);
-    if (!informer_is_synced(self->ingresses) || !informer_is_synced(self->classes)) return;
-    if (self->is_dirty &&
-        !ingress_follow_has_served(actor_arena(me), self->ingresses, self->classes))
-        return remove_haproxy(me, self);
-    follow_backends(me, self);
-    if (!informer_is_synced(self->services) || !informer_is_synced(self->slices) ||
-        !informer_is_synced(self->list))
+    }
+    if (!informer_is_synced(self->ingresses) || !informer_is_synced(self->classes) ||
+        !informer_is_synced(self->services))
         return;
-    if (self->is_dirty &&
-        ingress_follow_port_owner(informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY)))
-        return remove_haproxy(me, self);
+    self->is_dirty |= self->gateways.is_dirty;
+    if (self->is_dirty && !follow_wanted(me, self)) return;
     self->is_removed = false;
     sync_certificates(me, self);
     // The first start waits for the certificates, so that clients do not get the default one.
@@ -357,7 +456,7 @@ static void settle(actor_t *me) {
         return;
     if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) sync_haproxy(me, self);
     if (self->haproxy.problem_reason) report_problem(me, self);
-    if (self->haproxy.pid && !self->haproxy.failures) tell_finding(me, self, NULL);
+    if (self->haproxy.pid && !self->haproxy.failures) tell_finding(me, self, closed_web_port(self));
     if (haproxy_sync_has_servers(&self->haproxy))
         tell_synced(me, self, informer_revision(self->slices));
 }
@@ -404,16 +503,22 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                       "sends no requests of Ingresses to this Service", TAG_SHARES);
     certificate_files_init(&self->certificates, self->folder, TAG_SECRET);
     haproxy_sync_init(&self->haproxy, self->folder, &proxy->own_ports, TAG_HAPROXY);
-    self->settings = follow(self, network_follow_spec(TAG_SETTINGS), on_change);
+    self->settings = follow(self, network_follow_spec(TAG_SETTINGS), on_settings);
     self->ingresses =
         follow(self, (informer_spec_t){&ingress_kind, .tag = TAG_INGRESSES}, on_change);
     self->classes =
         follow(self, (informer_spec_t){&ingressclass_kind, .tag = TAG_CLASSES}, on_change);
-    informers_start(&self->informers, me);
     self->services = follow(self,
                             (informer_spec_t){&service_kind, .tag = TAG_SERVICES,
                                               .indexes = {load_balancer_index}},
                             on_service);
+    informer_subscribe_to_all(self->services, gateway_api_follow_on_service, &self->gateways);
+    informers_start(&self->informers, me);
+    self->gateways = (gateway_api_follow_t){.tag = TAG_GATEWAYS,
+                                            .services = self->services,
+                                            .secret_problem = secret_problem,
+                                            .arg = self};
+    self->ports = (listener_ports_t){.folder = self->folder, .own_ports = &proxy->own_ports};
     self->slices = follow(self,
                           (informer_spec_t){&endpointslice_kind, .tag = TAG_SLICES,
                                             .indexes = {index_by_service_name}},
@@ -435,6 +540,10 @@ static void stop(actor_t *me) {
     request_counts_stop(&self->counts, me);
     recorder_done(&self->recorder);
     share_events_done(&self->shares);
+    gateway_api_follow_stop(&self->gateways, me);
+    listener_ports_done(&self->ports);
+    imap_done(&self->host.closed_ports);
+    map_done(&self->refused_authorities);
     informers_done(&self->informers);
     map_done(&self->used_services);
     free(self->folder);
@@ -468,7 +577,8 @@ static bool has_leftovers(const proxy_args_t *args) {
     return access(folder, F_OK) == 0;
 }
 
-const proxy_part_t ingress_part = {&ingress_actor, is_on, &ingress_kind, has_leftovers};
+const proxy_part_t ingress_part = {&ingress_actor, is_on, &ingress_kind, has_leftovers,
+                                   load_balancer_has_gateway};
 
 void ingress_remove(const char *run_dir) {
     char *folder CLEANUP(free_charp) = folder_of(run_dir);

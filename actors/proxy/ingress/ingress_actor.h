@@ -1,5 +1,5 @@
-// ingress_actor - serves the Ingresses of Troupe's class on ports 80 and 443 of this node, with
-// HAProxy. It is a child of the proxy.
+// ingress_actor - serves the Ingresses of Troupe's class on ports 80 and 443 of this node, and its
+// Gateways, with HAProxy. It is a child of the proxy.
 //
 // Asks apiserver: Watch, Get of Secrets, events about this node's failures. Tells apiserver:
 // EndpointsSynced, so that a terminating pod gets no request after its TERM.

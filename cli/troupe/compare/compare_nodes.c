@@ -43,6 +43,16 @@ static err_t read_world(client_t *client, arena_t *arena, wanted_world_t *world,
                                lists[i].list, why);
         if (err) return why_wrap(why, err, "list the objects of kind %s", lists[i].kind->name);
     }
+    const Core__ConfigMap *published = wanted_world_system_map(world, GATEWAY_API_MAP);
+    for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
+        const kind_t kind =
+            gateway_api_kind(k, gateway_api_published(published, GATEWAY_API_VERSION,
+                                                      gateway_api_names[k].plural));
+        err_t err = kind.version
+                        ? admin_list(client, arena, &kind, "", "", &world->gateway_api[k], why)
+                        : ERR_OK;
+        if (err) return why_wrap(why, err, "list the objects of kind %s", kind.name);
+    }
     world->wall_ms = clock_wall_ms();
     wanted_world_index(world);
     return ERR_OK;

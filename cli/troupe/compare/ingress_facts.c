@@ -3,6 +3,7 @@
 #include "actors/proxy/ingress/haproxy_config.h"
 #include "cli/troupe/compare/nft_listing.h"
 #include "runtime/client/load_balancer.h"
+#include "runtime/gateway_api/gateway_api_plan.h"
 
 typedef void ingress_line_fn(nft_words_t words, state_facts_t *facts);
 
@@ -42,7 +43,7 @@ static void add_server(const char *backend, const char *server, state_facts_t *f
 static void read_server(nft_words_t words, state_facts_t *facts) {
     enum { BACKEND = 1, SERVER = 3, ADMIN_STATE = 6 };
     if (words.len > ADMIN_STATE && streq(words.at[ADMIN_STATE], "0") &&
-        !streq(words.at[BACKEND], "successor"))
+        strchr(words.at[BACKEND], '_')) // the others lead to HAProxy itself
         add_server(words.at[BACKEND], words.at[SERVER], facts);
 }
 
@@ -58,6 +59,17 @@ static void read_certificate(nft_words_t words, state_facts_t *facts) {
 
 void ingress_facts_read_routes(const char *answer, state_facts_t *facts) {
     read_lines(answer, read_route, facts);
+}
+
+// A line is "[ID] KEY VALUE". An error has more words.
+void ingress_facts_read_table(const char *answer, state_facts_t *facts) {
+    for (char *rest = arena_strdup(facts->arena, answer), *line; (line = strsep(&rest, "\n"));) {
+        if (has_prefix(line, "0x")) strsep(&line, " ");
+        const char *key = strsep(&line, " ");
+        if (line && !strchr(line, ' '))
+            state_facts_add(facts, FACTS_INGRESS,
+                            arena_printf(facts->arena, "row %s of the Gateways", key), line);
+    }
 }
 
 void ingress_facts_read_servers(const char *answer, state_facts_t *facts) {
@@ -107,6 +119,7 @@ static void want_plan(const node_wanted_t *w, const ingress_plan_t *plan, ingres
     const haproxy_host_t host = {.folder = "", .certificate_id = certificate_id, .arg = found};
     haproxy_files_t files = haproxy_config_render(arena, &host, plan, &servers);
     ingress_facts_read_routes(files.routes, w->wanted);
+    ingress_facts_read_table(or_empty(files.table), w->wanted);
     ingress_facts_read_certificates(files.certificate_list, w->wanted);
     vec_done(&servers);
 }
@@ -117,23 +130,60 @@ static bool has_web_port_owner(const wanted_world_t *world) {
     return false;
 }
 
+static bool has_gateways(const wanted_world_t *world) {
+    for (size_t i = 0; i < world->services.len; i++)
+        if (load_balancer_is_of_gateway((const Core__Service *)world->services.at[i])) return true;
+    return false;
+}
+
+static const ProtobufCMessage *find_namespace(void *arg, const char *name) {
+    const admin_list_t *all = &((ingress_wanted_t *)arg)->world->namespaces;
+    for (size_t i = 0; i < all->len; i++)
+        if (streq(object_meta_read(all->at[i])->name, name)) return all->at[i];
+    return NULL;
+}
+
+static gateway_api_plan_t plan_gateways(arena_t *arena, ingress_wanted_t *found) {
+    const wanted_world_t *world = found->world;
+    gateway_api_view_t view = {.is_on = true,
+                               .has_pool = world->settings.pool.len,
+                               .find_service = find_service,
+                               .find_namespace = find_namespace,
+                               .secret_problem = secret_problem,
+                               .published = wanted_world_system_map(world, GATEWAY_API_MAP),
+                               .arg = found};
+    for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++)
+        view.lists[k] = (gateway_api_list_t){.at = (const void *)world->gateway_api[k].at,
+                                             .len = world->gateway_api[k].len};
+    return gateway_api_plan(arena, &view);
+}
+
+static void read_ids(arena_t *arena, ingress_wanted_t *found, const char *name) {
+    const Core__ConfigMap *list = wanted_world_system_map(found->world, name);
+    for (size_t i = 0; list && i < list->n_data; i++)
+        map_put(&found->certificate_ids, or_empty(list->data[i]->value),
+                arena_strdup(arena, or_empty(list->data[i]->key)));
+}
+
 void ingress_facts_want(const node_wanted_t *w) {
     const wanted_world_t *world = w->world;
-    if (!world->settings.has_ingress || has_web_port_owner(world)) return;
-    const Core__ConfigMap *list = wanted_world_system_map(world, INGRESS_CERTIFICATES_NAME);
+    if (!world->settings.has_ingress) return;
     ingress_wanted_t found = {.world = world, .real = w->real};
-    for (size_t i = 0; list && i < list->n_data; i++)
-        map_put(&found.certificate_ids, or_empty(list->data[i]->value),
-                arena_strdup(w->wanted->arena, or_empty(list->data[i]->key)));
-    const ingress_view_t view = {.ingresses = (const void *)world->ingresses.at,
-                                 .ingresses_len = world->ingresses.len,
-                                 .classes = {.at = (const void *)world->classes.at,
-                                             .len = world->classes.len},
-                                 .find_service = find_service,
-                                 .secret_problem = secret_problem,
-                                 .arg = &found};
+    read_ids(w->wanted->arena, &found, INGRESS_CERTIFICATES_NAME);
+    read_ids(w->wanted->arena, &found, GATEWAY_API_MAP);
+    const ingress_view_t view = {
+        .ingresses = (const void *)world->ingresses.at,
+        .ingresses_len = has_web_port_owner(world) ? 0 : world->ingresses.len,
+        .classes = {.at = (const void *)world->classes.at, .len = world->classes.len},
+        .find_service = find_service,
+        .secret_problem = secret_problem,
+        .arg = &found};
     CLEANUP(ingress_plan_done) ingress_plan_t plan = ingress_plan(w->wanted->arena, &view);
     certificate_names_apply(w->wanted->arena, &plan, certificate_names, &found);
-    if (plan.served.len) want_plan(w, &plan, &found);
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t gateways = plan_gateways(w->wanted->arena, &found);
+    if (has_gateways(world)) gateway_api_plan_merge(&gateways, &plan);
+    haproxy_config_place_authorities(w->wanted->arena, "", &(map_t){0}, &plan);
+    if (plan.served.len || plan.gateways) want_plan(w, &plan, &found);
     map_done(&found.certificate_ids);
 }

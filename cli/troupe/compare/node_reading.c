@@ -132,6 +132,7 @@ static const char *ask_haproxy(const char *folder, const char *command, const ch
 static void read_ingress(const char *run_dir, state_facts_t *facts) {
     const char *folder = arena_printf(facts->arena, "%s/" INGRESS_FOLDER, run_dir);
     ingress_facts_read_routes(ask_haproxy(folder, "show map", HAPROXY_ROUTES, facts), facts);
+    ingress_facts_read_table(ask_haproxy(folder, "show map", HAPROXY_TABLE, facts), facts);
     ingress_facts_read_servers(ask_haproxy(folder, "show servers state", NULL, facts), facts);
     ingress_facts_read_certificates(
         ask_haproxy(folder, "show ssl crt-list", HAPROXY_CERTIFICATE_LIST, facts), facts);

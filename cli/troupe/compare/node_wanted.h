@@ -7,6 +7,7 @@
 #include "cli/troupe/compare/state_facts.h"
 #include "k8s/discovery_v1.pb-c.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
 
 typedef VEC(const Discovery__EndpointSlice *) wanted_slices_t;
 
@@ -14,6 +15,7 @@ typedef VEC(const Discovery__EndpointSlice *) wanted_slices_t;
 typedef struct {
     admin_list_t nodes, namespaces, pods, services, slices, policies, ingresses, classes;
     admin_list_t system_maps; // the ConfigMaps of kube-system
+    admin_list_t gateway_api[GATEWAY_API_KINDS];
     int64_t wall_ms;
     network_settings_t settings;
     map_t services_by_key, slices_by_service; // "NAMESPACE/NAME"

@@ -15,6 +15,7 @@ typedef enum {
     INGRESS_PROTOCOL_TLS,
     INGRESS_PROTOCOL_H2C,
     INGRESS_PROTOCOL_BY_PORT, // TLS if the number of the pod's port ends in 443
+    INGRESS_PROTOCOL_TCP,     // HAProxy passes the bytes on
 } ingress_protocol_t;
 
 // Traefik's names for the ports 80 and 443.

@@ -157,12 +157,17 @@ static ingress_protocol_t protocol_of_port(const Core__ServicePort *port, bool i
     return is_of_traefik ? INGRESS_PROTOCOL_TLS : INGRESS_PROTOCOL_BY_PORT;
 }
 
-// A protocol that depends on the Ingress is part of the name: another Ingress may want another one.
-static ingress_upstream_t choose_protocol(ingress_planner_t *p, ingress_upstream_t backend) {
+const char *ingress_protocol_suffix(ingress_protocol_t protocol) {
     static const char *const suffixes[] = {[INGRESS_PROTOCOL_HTTP] = "http",
                                            [INGRESS_PROTOCOL_TLS] = "tls",
                                            [INGRESS_PROTOCOL_H2C] = "h2c",
-                                           [INGRESS_PROTOCOL_BY_PORT] = "auto"};
+                                           [INGRESS_PROTOCOL_BY_PORT] = "auto",
+                                           [INGRESS_PROTOCOL_TCP] = "tcp"};
+    return suffixes[protocol];
+}
+
+// A protocol that depends on the Ingress is part of the name: another Ingress may want another one.
+static ingress_upstream_t choose_protocol(ingress_planner_t *p, ingress_upstream_t backend) {
     const ingress_annotations_t *own = service_annotations(p, backend);
     if (*own->ignored)
         warn(p, "IgnoredAnnotation", "these annotations of Service %s have no effect: %s",
@@ -181,7 +186,8 @@ static ingress_upstream_t choose_protocol(ingress_planner_t *p, ingress_upstream
         backend.protocol = protocol_of_port(backend.port, streq(ingress_class_name(p->ingress),
                                                                 INGRESS_CLASS_K3S));
     if (backend.protocol != usual)
-        backend.name = arena_printf(p->arena, "%s_%s", backend.name, suffixes[backend.protocol]);
+        backend.name = arena_printf(p->arena, "%s_%s", backend.name,
+                                    ingress_protocol_suffix(backend.protocol));
     return backend;
 }
 
@@ -266,8 +272,7 @@ static void add_route(ingress_planner_t *p, ingress_route_t route,
     }
 }
 
-// Requests are compared after the same steps: escapes are decoded and repeated slashes merged.
-static const char *normal_path(arena_t *arena, const char *path, ingress_match_t match) {
+const char *ingress_normal_path(arena_t *arena, const char *path, ingress_match_t match) {
     char *normal = percent_decode(arena_strdup(arena, path), PERCENT_PATH);
     size_t len = 0;
     for (const char *c = normal; *c; c++)
@@ -280,7 +285,7 @@ static const char *normal_path(arena_t *arena, const char *path, ingress_match_t
 // Fences do not count as claims: a protected path that is not served must still be refused.
 static void add_fence(ingress_planner_t *p, const char *host, const char *start,
                       size_t pattern_len) {
-    start = normal_path(p->arena, start, INGRESS_EXACT);
+    start = ingress_normal_path(p->arena, start, INGRESS_EXACT);
     ingress_fence_t fence = {.host = host,
                              .start = arena_printf(p->arena, "%.*s", INGRESS_PATH_MAX_BYTES, start),
                              .pattern_len = pattern_len,
@@ -315,7 +320,8 @@ static void add_path(ingress_planner_t *p, const char *host,
     if (strpbrk(text, "*(") && streq(type, "ImplementationSpecific"))
         warn(p, "InvalidRule", "a path looks like a pattern, but is compared as a plain prefix");
     ingress_match_t match = streq(type, "Exact") ? INGRESS_EXACT : INGRESS_PREFIX;
-    add_route(p, (ingress_route_t){host, normal_path(p->arena, text, match), match}, path->backend);
+    add_route(p, (ingress_route_t){host, ingress_normal_path(p->arena, text, match), match},
+              path->backend);
 }
 
 static void add_default(ingress_planner_t *p, const char *host) {

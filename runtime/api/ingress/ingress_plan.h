@@ -44,6 +44,9 @@ typedef struct {
     const Core__Service *service;  // NULL: there is none
     const Core__ServicePort *port; // NULL: the backend gets no traffic
     ingress_protocol_t protocol;
+    // With a BackendTLSPolicy: the certificates to trust, a hash for their file, the pods' name.
+    const char *authority, *authority_id, *server_name;
+    const char *authority_path; // the node sets it
 } ingress_upstream_t;
 
 typedef struct {
@@ -77,8 +80,12 @@ typedef struct {
     VEC(ingress_certificate_t) certificates;
     VEC(ingress_warning_t) warnings;
     bool has_schemes; // an Ingress is only for port 80, so each port has its own routes and fences
+    const struct gateway_api_plan *gateways; // NULL: there are none
 } ingress_plan_t;
 
 // Texts are in the arena or borrowed from the view.
 ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view);
 void ingress_plan_done(ingress_plan_t *plan);
+// Returns the path as requests are compared: escapes are decoded and repeated slashes merged.
+const char *ingress_normal_path(arena_t *arena, const char *path, ingress_match_t match);
+const char *ingress_protocol_suffix(ingress_protocol_t protocol); // for the name of a backend

@@ -78,6 +78,13 @@ soon "the pod reaches a Service on another node by its name" reaches_web
 soon "the computer reaches a load balancer" answers 'public, load balancer'
 soon "a node port" answers 'public, node port'
 soon "and an Ingress" answers '80/TCP +ingress' -H 'Host: web.test'
+# shellcheck source=tests/e2e/network/gateway_api.sh
+. "$here/tests/e2e/network/gateway_api.sh"
+gateway_api_definitions | ctl apply -f - > /dev/null
+put() { gateway_api_object "$@" | ctl apply -f -; }
+await 15 put Gateway front 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}]'
+await 15 put HTTPRoute web 'parentRefs: [{name: front}], rules: [{backendRefs: [{name: web, port: 80}]}]'
+soon "and a Gateway" answers 'front-troupe, load balancer'
 background forward sh -c 'eval "$(troupe dev env one)"; exec troupectl port-forward service/web 7100:80'
 soon "port-forward works" on h1 curl -fsS --max-time 3 http://127.0.0.1:7100/
 signal TERM forward

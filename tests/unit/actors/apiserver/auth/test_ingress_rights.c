@@ -74,3 +74,17 @@ Test(ingress_rights, the_right_ends_with_the_ingress_and_with_the_setting)
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
+
+Test(ingress_rights, a_tls_secret_is_readable_while_it_is_listed_for_a_gateway)
+{
+    api_rig_t *rig = rig_with_secrets();
+    rig_create(rig, "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: kube-system, name: "
+                    "troupe-gateway-api}, data: {a: default/unnamed, b: default/password}}");
+    cr_expect_eq(get_as(rig, "ingress/n1", "default", "unnamed"), ERR_OK);
+    cr_expect_eq(get_as(rig, "ingress/n1", "default", "password"), ERR_FORBIDDEN);
+    cr_expect_eq(get_as(rig, "ingress/n1", "default", "foreign"), ERR_FORBIDDEN);
+    rig_delete(rig, "v1", "ConfigMap", "kube-system", "troupe-gateway-api");
+    cr_expect_eq(get_as(rig, "ingress/n1", "default", "unnamed"), ERR_FORBIDDEN);
+    rig_destroy(&rig);
+    ASSERT_NO_LEAKS();
+}

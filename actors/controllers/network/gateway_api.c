@@ -1,0 +1,395 @@
+// gateway_api - the masters' part of the Gateway API: the class, a Service for each Gateway, the
+// statuses, and the ConfigMap for the nodes. The nodes serve the traffic.
+//
+// The key ALL makes the plan, and notes what must be written. Each write has a key of its own, so
+// that a refused one delays no other. Without the definitions no key is ever touched.
+#include "actors/controllers/network/gateway_api_status.h"
+#include "actors/controllers/rows.h"
+#include "runtime/api/custom.h"
+#include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/message/fill.h"
+#include "runtime/client/load_balancer.h"
+#include "runtime/client/records.h"
+#include "runtime/crypto/server_pair.h"
+#include "runtime/format/rfc3339.h"
+
+#define ALL "all"
+enum { WAIT_MS = 50, ROUTES_PER_REST_MS = 10 };
+
+enum { SERVICES, SECRETS, CONFIGMAPS, NAMESPACES };
+static const follow_t follows[] = {
+    [SERVICES] = {"", "v1", "Service", {load_balancer_index}},
+    [SECRETS] = {"", "v1", "Secret"},
+    [CONFIGMAPS] = {"", "v1", "ConfigMap"},
+    [NAMESPACES] = {"", "v1", "Namespace"},
+    {0},
+};
+
+// An object that the last plan has asked for. It may be missing.
+typedef struct {
+    uint64_t pass;
+    int64_t revision; // of the texts
+    char id[SERVER_PAIR_ID_BYTES];
+    char *text; // owned; the problem of a Secret, or the certificates of a ConfigMap
+} gateway_api_input_t;
+
+typedef struct {
+    map_t inputs; // "KIND KEY" -> gateway_api_input_t *, owned
+    uint64_t pass;
+    bool is_defined;
+} gateway_api_controller_t;
+
+// The memory of a key. The write is dropped if its object has changed since the plan.
+typedef struct {
+    const kind_t *kind; // NULL: there is nothing to write
+    write_verb_t verb;
+    char *ns, *name, *json; // owned
+    int64_t revision;
+} gateway_api_write_t;
+
+static const kind_t *find_kind(controller_t *c, gateway_api_kind_t which) {
+    const kind_t *kind = scheme_by_plural(controller_scheme(c), GATEWAY_API_GROUP, "",
+                                          gateway_api_names[which].plural);
+    return kind ? kind_stored(kind) : NULL;
+}
+
+// ---- changes ------------------------------------------------------------------------------------
+
+static const char *input_key(controller_t *c, const kind_t *kind, const char *key) {
+    return arena_printf(controller_arena(c), "%s %s", kind->name, key);
+}
+
+static bool is_own_service(const record_t *r) {
+    return r && load_balancer_is_of_gateway(RECORD_AS(Core__Service, r));
+}
+
+static void on_any(void *arg, const kind_t *kind, const record_t *was, const record_t *is) {
+    gateway_api_controller_t *self = controller_state(arg);
+    const record_t *r = is ? is : was;
+    if (kind == &customresourcedefinition_kind ? has_suffix(r->name, "." GATEWAY_API_GROUP)
+                                               : streq(kind->group, GATEWAY_API_GROUP)) {
+        self->is_defined = true;
+        return controller_touch(arg, ALL);
+    }
+    if (!self->is_defined || (kind != &service_kind && kind != &secret_kind &&
+                              kind != &configmap_kind && kind != &namespace_kind))
+        return;
+    if (map_get(&self->inputs, input_key(arg, kind, r->key)) ||
+        (kind == &service_kind && is_own_service(r)))
+        controller_touch(arg, ALL);
+}
+
+static void on_kinds(controller_t *c) {
+    if (((gateway_api_controller_t *)controller_state(c))->is_defined) controller_touch(c, ALL);
+}
+
+static void start(controller_t *c) { controller_follow_all(c, on_any, c); }
+
+// ---- the view -----------------------------------------------------------------------------------
+
+// Returns the object, or NULL. Its next change brings a new plan.
+static const record_t *use(controller_t *c, size_t what, const char *key,
+                           gateway_api_input_t **ret_input) {
+    gateway_api_controller_t *self = controller_state(c);
+    const char *full = input_key(c, controller_kind(c, what), key);
+    gateway_api_input_t *input = map_get(&self->inputs, full);
+    if (!input) map_put(&self->inputs, full, input = NEW(gateway_api_input_t));
+    input->pass = self->pass;
+    if (ret_input) *ret_input = input;
+    return informer_get_key(controller_cache(c, what), key);
+}
+
+static const void *use_object(controller_t *c, size_t what, const char *key) {
+    const record_t *r = use(c, what, key, NULL);
+    return r ? r->object : NULL;
+}
+
+static void forget_unused(gateway_api_controller_t *self) {
+    const char *key;
+    void *value;
+    for (size_t at = 0; map_next(&self->inputs, &at, &key, &value);) {
+        gateway_api_input_t *input = value;
+        if (input->pass == self->pass) continue;
+        map_remove(&self->inputs, key);
+        free(input->text);
+        free(input);
+    }
+}
+
+static const Core__Service *find_service(void *arg, const char *key) {
+    return use_object(arg, SERVICES, key);
+}
+
+static const ProtobufCMessage *find_namespace(void *arg, const char *name) {
+    return use_object(arg, NAMESPACES, name);
+}
+
+static const char *secret_problem(void *arg, const char *key) {
+    gateway_api_input_t *input;
+    const record_t *r = use(arg, SECRETS, key, &input);
+    if (!r) return "it does not exist";
+    if (input->revision == r->revision) return input->text;
+    CLEANUP(text_done) text_t pem = TEXT_HEAP;
+    why_t why;
+    input->revision = r->revision;
+    server_pair_id(RECORD_AS(Core__Secret, r), input->id);
+    free(input->text);
+    input->text =
+        server_pair_from_secret(RECORD_AS(Core__Secret, r), &pem, &why) ? str_dup(why.text) : NULL;
+    return input->text;
+}
+
+static const char *find_bundle(void *arg, const char *key) {
+    gateway_api_input_t *input;
+    const record_t *r = use(arg, CONFIGMAPS, key, &input);
+    if (!r || input->revision == r->revision) return r ? input->text : NULL;
+    const Core__ConfigMap *map = RECORD_AS(Core__ConfigMap, r);
+    input->revision = r->revision;
+    free(input->text);
+    input->text = server_pair_bundle(or_empty(str_entry_find(map->data, map->n_data, "ca.crt")));
+    return input->text;
+}
+
+// A kind whose definition exists is not empty just because its objects have not arrived.
+static bool read_lists(controller_t *c, gateway_api_view_t *view) {
+    arena_t *arena = controller_arena(c);
+    informer_t *definitions = controller_informer_of(c, &customresourcedefinition_kind);
+    for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
+        const char *name =
+            arena_printf(arena, "%s." GATEWAY_API_GROUP, gateway_api_names[k].plural);
+        if (informer_is_synced(definitions) && !informer_get(definitions, "", name)) continue;
+        informer_t *cache = find_kind(c, k) ? controller_informer_of(c, find_kind(c, k)) : NULL;
+        if (!cache) return false; // on_kinds follows
+        if (!informer_is_synced(cache)) {
+            controller_touch_after(c, ALL, informer_is_refused(cache) ? 100 * WAIT_MS : WAIT_MS);
+            return false;
+        }
+        records_t all = informer_all(cache);
+        view->lists[k] = (gateway_api_list_t){.at = records_objects(arena, all), .len = all.len};
+    }
+    return true;
+}
+
+// ---- noting writes ------------------------------------------------------------------------------
+
+static void forget(void *memory) {
+    gateway_api_write_t *w = memory;
+    free(w->ns);
+    free(w->name);
+    free(w->json);
+    *w = (gateway_api_write_t){0};
+}
+
+static void note(controller_t *c, const kind_t *kind, write_verb_t verb, const char *ns,
+                 const char *name, const char *json) {
+    const char *key = arena_printf(controller_arena(c), "%s:%s/%s", kind->name, ns, name);
+    controller_forget(c, key);
+    if (!json) return;
+    const record_t *r = informer_get(controller_informer_of(c, kind), ns, name);
+    *(gateway_api_write_t *)controller_memory(c, key) =
+        (gateway_api_write_t){.kind = kind,
+                              .verb = verb,
+                              .ns = str_dup(ns),
+                              .name = str_dup(name),
+                              .json = str_dup(json),
+                              .revision = r ? r->revision : 0};
+    controller_touch(c, key);
+}
+
+static void note_status(controller_t *c, const gateway_api_object_t *object, const char *patch) {
+    note(c, find_kind(c, object->kind), WRITE_PATCH, object->ns, object->name, patch);
+}
+
+static void note_statuses(controller_t *c, const gateway_api_plan_t *plan) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    char now[TIME_TEXT_MAX];
+    rfc3339_print(actor_wall_ms(controller_actor(c)) / 1000, 0, 0, now);
+    for (size_t i = 0; i < plan->classes.len; i++)
+        note_status(c, &plan->classes.at[i].object,
+                    gateway_api_status_of_class(&scratch, &plan->classes.at[i], now));
+    for (size_t i = 0; i < plan->parents.len; i++)
+        note_status(c, &plan->parents.at[i]->object,
+                    gateway_api_status_of_parent(&scratch, plan->parents.at[i], now));
+    for (size_t i = 0; i < plan->routes.len + plan->policies.len; i++) {
+        const gateway_api_result_t *one = i < plan->routes.len
+                                              ? &plan->routes.at[i]
+                                              : &plan->policies.at[i - plan->routes.len]->result;
+        arena_clear(&scratch);
+        note_status(c, &one->object, gateway_api_status_of_links(&scratch, one, now));
+    }
+}
+
+// A Gateway that is no longer accepted keeps its Service, and so its address. The garbage collector
+// deletes the Service of a deleted one.
+static void note_services(controller_t *c, const gateway_api_plan_t *plan) {
+    CLEANUP(map_done) map_t own = {0};
+    for (size_t i = 0; i < plan->parents.len; i++) {
+        const gateway_api_parent_t *gateway = plan->parents.at[i];
+        const Meta__ObjectMeta *meta = object_meta_read(gateway->object.message);
+        if (gateway != gateway->gateway) continue;
+        map_put(&own, or_empty(meta->uid), &own);
+        bool waits = gateway->refusal.reason || gateway->is_name_taken || meta->deletiontimestamp;
+        note(c, &service_kind, gateway->service ? WRITE_PATCH : WRITE_CREATE, gateway->object.ns,
+             gateway->service_name,
+             waits ? NULL : gateway_api_status_service(controller_arena(c), plan, gateway));
+    }
+    const kind_t *kind = find_kind(c, GATEWAY_API_GATEWAYS);
+    records_t all = controller_by(c, SERVICES, load_balancer_index, LOAD_BALANCER_INDEX_KEY);
+    for (size_t i = 0; kind && i < all.len; i++) {
+        const Meta__OwnerReference *owner = object_controller(all.at[i]->object);
+        if (is_own_service(all.at[i]) && owner_is(owner, GATEWAY_API_GROUP, "Gateway") &&
+            !map_get(&own, or_empty(owner->uid)) &&
+            informer_get(controller_informer_of(c, kind), all.at[i]->namespace_,
+                         or_empty(owner->name)))
+            note(c, &service_kind, WRITE_DELETE, all.at[i]->namespace_, all.at[i]->name, "");
+    }
+}
+
+static void note_class(controller_t *c, const gateway_api_view_t *view) {
+    const kind_t *kind = find_kind(c, GATEWAY_API_CLASSES);
+    if (!view->lists[GATEWAY_API_CLASSES].at) return;
+    bool is_missing =
+        view->is_on && !informer_get(controller_informer_of(c, kind), "", GATEWAY_API_CLASS);
+    note(c, kind, WRITE_CREATE, "", GATEWAY_API_CLASS,
+         is_missing ? "{\"spec\":{\"controllerName\":\"" GATEWAY_API_CONTROLLER "\"}}" : NULL);
+}
+
+static void publish(controller_t *c, node_t *data, const char *prefix, const char *name,
+                    const char *value) {
+    arena_t *arena = controller_arena(c);
+    node_put(arena, data, arena_printf(arena, "%s%s", prefix, name), node_str(arena, value));
+}
+
+static node_t *wanted_data(controller_t *c, const gateway_api_view_t *view,
+                           const gateway_api_plan_t *plan) {
+    node_t *data = node_new(controller_arena(c), NODE_MAP);
+    for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++)
+        if (view->lists[k].at)
+            publish(c, data, GATEWAY_API_VERSION, gateway_api_names[k].plural,
+                    find_kind(c, k)->version);
+    for (size_t i = 0; i < plan->policies.len; i++)
+        if (plan->policies.at[i]->pem)
+            publish(c, data, GATEWAY_API_AUTHORITY,
+                    object_meta_read(plan->policies.at[i]->result.object.message)->uid,
+                    plan->policies.at[i]->pem);
+    for (size_t i = 0; i < plan->listeners.len; i++)
+        for (size_t k = 0; k < plan->listeners.at[i]->secrets_len; k++) {
+            gateway_api_input_t *input;
+            use(c, SECRETS, plan->listeners.at[i]->secret_keys[k], &input);
+            publish(c, data, "", input->id, plan->listeners.at[i]->secret_keys[k]);
+        }
+    return data;
+}
+
+static void note_map(controller_t *c, const gateway_api_view_t *view,
+                     const gateway_api_plan_t *plan) {
+    arena_t *arena = controller_arena(c);
+    const Core__ConfigMap *now =
+        use_object(c, CONFIGMAPS, GATEWAY_API_NAMESPACE "/" GATEWAY_API_MAP);
+    if (!plan->parents.len || !view->is_on)
+        return note(c, &configmap_kind, WRITE_DELETE, GATEWAY_API_NAMESPACE, GATEWAY_API_MAP,
+                    now ? "" : NULL);
+    node_t *data = wanted_data(c, view, plan);
+    bool is_same = now && now->n_data == node_len(data);
+    for (size_t i = 0; is_same && i < now->n_data; i++)
+        is_same = node_get(data, now->data[i]->key) &&
+                  streq(node_get_str(data, now->data[i]->key), or_empty(now->data[i]->value));
+    text_t json = {.arena = arena};
+    node_write_json(data, &json);
+    note(c, &configmap_kind, now ? WRITE_UPDATE : WRITE_CREATE, GATEWAY_API_NAMESPACE,
+         GATEWAY_API_MAP, is_same ? NULL : json_printf(arena, "{'data':%s}", json.at));
+}
+
+static void sync_all(controller_t *c) {
+    gateway_api_controller_t *self = controller_state(c);
+    CLEANUP(arena_done) arena_t arena = {0};
+    gateway_api_view_t view = {.find_service = find_service,
+                               .find_namespace = find_namespace,
+                               .secret_problem = secret_problem,
+                               .find_bundle = find_bundle,
+                               .arg = c};
+    if (!read_lists(c, &view)) return;
+    self->pass++;
+    const network_settings_t settings = network_settings_of(
+        use_object(c, CONFIGMAPS, NETWORK_SETTINGS_NAMESPACE "/" NETWORK_SETTINGS_NAME));
+    view.is_on = settings.has_ingress;
+    view.has_pool = settings.pool.len;
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = gateway_api_plan(&arena, &view);
+    note_class(c, &view);
+    note_map(c, &view, &plan);
+    note_services(c, &plan);
+    note_statuses(c, &plan);
+    forget_unused(self);
+    controller_rest(c, CONTROLLER_REST_MS + (int64_t)plan.routes.len / ROUTES_PER_REST_MS);
+}
+
+// ---- writing ------------------------------------------------------------------------------------
+
+static void write_object(controller_t *c, const gateway_api_write_t *w) {
+    arena_t *arena = controller_arena(c);
+    void *object = msg_new(arena, w->kind->type);
+    why_t why;
+    if (kind_is_custom(w->kind))
+        ((Custom__Object *)object)->content = w->json;
+    else if (json_read_msg(arena, w->kind->type, w->json, strlen(w->json), true, &object, &why))
+        return; // a definition without a schema lets a label be no text
+    Meta__ObjectMeta *meta = object_meta(arena, object);
+    meta->namespace_ = *w->ns ? w->ns : NULL;
+    meta->name = w->name;
+    w->verb == WRITE_CREATE ? controller_create(c, w->kind, object)
+                            : controller_update(c, w->kind, NULL, object);
+}
+
+static void sync(controller_t *c, const char *key) {
+    if (streq(key, ALL)) return sync_all(c);
+    const gateway_api_write_t *w = controller_memory(c, key);
+    const record_t *r =
+        w->kind ? informer_get(controller_informer_of(c, w->kind), w->ns, w->name) : NULL;
+    if (!w->kind || w->revision != (r ? r->revision : 0)) return controller_forget(c, key);
+    if (w->verb == WRITE_PATCH)
+        controller_patch(c, w->kind, w->ns, w->name, kind_is_custom(w->kind) ? "status" : "",
+                         w->json, w->revision);
+    else if (w->verb == WRITE_DELETE && r)
+        controller_delete(c, w->kind, w->ns, w->name, &(api_delete_options_t){.uid = r->uid});
+    else
+        write_object(c, w);
+}
+
+static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
+                    const api_failure_t *failure) {
+    const gateway_api_write_t *noted = controller_memory(c, w->key);
+    node_t *tree;
+    why_t why;
+    if (!failure) return controller_forget(c, w->key);
+    if (w->kind != &service_kind || failure->err == ERR_CONFLICT || !noted->json ||
+        node_parse_json(controller_arena(c), noted->json, strlen(noted->json), SIZE_MAX, &tree,
+                        &why))
+        return;
+    const kind_t *kind = find_kind(c, GATEWAY_API_GATEWAYS);
+    const node_t *owner = gateway_api_first(node_get(tree, "metadata"), "ownerReferences");
+    const record_t *gateway = informer_get(controller_informer_of(c, kind), w->namespace_,
+                                           or_empty(node_get_str(owner, "name")));
+    if (gateway)
+        controller_event(c, kind, gateway->object, EVENT_WARNING, "AddressNotAssigned",
+                         "Service %s cannot be written: %s", w->name, failure->why);
+}
+
+static void stop(controller_t *c) {
+    gateway_api_controller_t *self = controller_state(c);
+    self->pass++;
+    forget_unused(self);
+    map_done(&self->inputs);
+}
+
+const controller_def_t gateway_api_controller = {
+    .name = "gateway-api-controller",
+    .state_size = sizeof(gateway_api_controller_t),
+    .memory_size = sizeof(gateway_api_write_t),
+    .forget = forget,
+    .follows = follows,
+    .start = start,
+    .sync = sync,
+    .outcome = outcome,
+    .on_kinds = on_kinds,
+    .stop = stop,
+};

@@ -1,0 +1,273 @@
+-- gateway_api - routes the connections and requests of Gateways inside HAProxy.
+--
+-- It is the same on all nodes. All that users have written is data in the table
+-- (runtime/gateway_api/gateway_api_plan.h), which changes without a reload.
+local rows = Map.new(TABLE, Map._str)
+local LABELS_MAX, SEGMENTS_MAX = 10, 32
+
+-- A long value ends with the key of its rest.
+local function get(key)
+  local value = rows:lookup(key)
+  if not value or not value:find('&', 1, true) then return value end
+  local parts = {}
+  while key do
+    parts[#parts + 1], key = value:match('^([^&]*)(.*)')
+    key = key ~= '' and key
+    value = key and assert(rows:lookup(key))
+  end
+  return table.concat(parts)
+end
+
+local function byte_of(digits) return string.char(tonumber(digits, 16)) end
+local function decode(text) return (text:gsub('%%(%x%x)', byte_of)) end
+local function escape(c) return ('%%%02X'):format(c:byte()) end
+
+-- Returns the name, the wildcards that match it, and "": the most specific one first.
+local function hosts_of(name)
+  local dots, hosts = {}, {name}
+  for at in name:gmatch('()%.') do dots[#dots + 1] = at end
+  for i = math.max(1, #dots - LABELS_MAX + 1), #dots do
+    hosts[#hosts + 1] = '*' .. name:sub(dots[i])
+  end
+  if name ~= '' then hosts[#hosts + 1] = '' end
+  return hosts
+end
+
+local function find_site(address, port)
+  local site = address .. ':' .. port
+  if not get(site) then site = '*:' .. port end
+  return site, get(site)
+end
+
+-- Returns the id and the mode. With `yields`, a certificate of an Ingress goes first.
+local function find_listener(site, hosts, yields)
+  for i, host in ipairs(hosts) do
+    if yields and i <= 2 and get('ingress|' .. host) then return end
+    local found = get(site .. '|' .. host)
+    if found then return found:match('(%x+),(%a+)') end
+  end
+end
+
+-- ---- connections --------------------------------------------------------------------------------
+
+-- Returns the backend of a TLSRoute or a TCPRoute, or nil.
+local function choose_stream(id, hosts)
+  for _, host in ipairs(hosts) do
+    local rule = get(id .. '|' .. host .. '|')
+    if rule then
+      local roll = math.random(tonumber(rule:match('^pick,(%d+)')) or 1)
+      for weight, backend in rule:gmatch('to,(%d+),([^|]*)') do
+        roll = roll - tonumber(weight)
+        if roll <= 0 and backend ~= '' then return backend elseif roll <= 0 then break end
+      end
+      return 'closed'
+    end
+  end
+end
+
+-- Returns nil while it needs the name from the TLS handshake.
+local function choose_connection(txn, has_hello)
+  local port = txn.f:dst_port()
+  local site, kind = find_site(txn.f:dst(), port)
+  local other = site == '*:443' and 'ingress-tls' or site == '*:80' and 'plain' or 'closed'
+  if kind ~= 'tls' and kind ~= 'tcp' then return kind and 'plain' or other end
+  if kind == 'tls' and not has_hello then return end
+  local hosts = hosts_of(has_hello and (txn.f:req_ssl_sni() or ''):lower() or '')
+  local id, mode = find_listener(site, hosts, site == '*:443')
+  if mode == 'https' or mode == 'terminate' then return id end
+  return (mode == 'passthrough' or mode == 'tcp') and choose_stream(id, hosts) or other
+end
+
+local function register_choice(name, choose)
+  core.register_action(name, {'tcp-req'}, function(txn)
+    local backend = choose(txn)
+    if backend then txn:set_var('txn.to', backend) end
+  end)
+end
+register_choice('connection', function(txn) return choose_connection(txn, false) end)
+register_choice('hello', function(txn) return choose_connection(txn, true) end)
+register_choice('terminated', function(txn)
+  return choose_stream(txn.f:so_name(), hosts_of((txn.f:ssl_fc_sni() or ''):lower()))
+end)
+
+-- ---- conditions ---------------------------------------------------------------------------------
+
+local function header_of(r, name)
+  r.headers = r.headers or r.txn.http:req_get_headers()
+  local values = r.headers[name]
+  return values and table.concat(values, ',', 0, #values)
+end
+
+local conditions = {}
+function conditions.method(r, method) return r.txn.f:method() == method end
+function conditions.call(r, method) return r.path:match('^/[^/]+/([^/]+)$') == method end
+function conditions.header(r, name, value) return header_of(r, name) == value end
+function conditions.query(r, name, value)
+  if not r.query then
+    r.query = {}
+    for key, text in (r.txn.f:query() or ''):gsub('+', ' '):gmatch('([^&=]+)=?([^&]*)') do
+      key = decode(key)
+      r.query[key] = r.query[key] or decode(text)
+    end
+  end
+  return r.query[name] == value
+end
+
+-- ---- actions ------------------------------------------------------------------------------------
+
+local function later(r, verb, name, value)
+  r.changes = r.changes or {}
+  r.changes[#r.changes + 1] = {verb, name, value}
+end
+
+local actions = {}
+function actions.set(r, name, value) r.txn.http:req_set_header(name, value) end
+function actions.add(r, name, value) r.txn.http:req_add_header(name, value) end
+function actions.remove(r, name) r.txn.http:req_del_header(name) end
+function actions.response_set(r, name, value) later(r, 'set', name, value) end
+function actions.response_add(r, name, value) later(r, 'add', name, value) end
+function actions.response_remove(r, name) later(r, 'remove', name) end
+function actions.timeout(r, ms) r.txn:set_var('req.timeout', tonumber(ms)) end
+function actions.grpc(r) r.failure = 503 end
+function actions.fail() end
+function actions.pick(r, total) r.roll = math.random(tonumber(total)) end
+function actions.path(r, path) r.new_path = path end
+
+-- The rest of the path stays as the client has encoded it.
+function actions.prefix(r, start)
+  local path = r.txn.f:path()
+  local plain, at = path:gsub('%%2[fF]', '///'), 1
+  for _ = 1, r.depth do at = plain:match('^/*[^/]*()', at) end
+  path = start .. path:sub(at)
+  r.new_path = path:sub(1, 1) == '/' and path or '/' .. path
+end
+
+function actions.redirect(r, code, scheme, host, port)
+  if port == '0' then port = scheme == '' and r.port or scheme == 'http' and '80' or '443' end
+  if scheme == '' then scheme = r.txn:get_var('req.scheme') end
+  if host == '' then host = r.host:sub(1, 1) == '[' and header_of(r, 'host'):match('^.-%]') or r.host end
+  port = port == (scheme == 'http' and '80' or '443') and '' or ':' .. port
+  r.status, r.location = tonumber(code), scheme .. '://' .. host .. port
+end
+
+local function allows(origins, origin)
+  for pattern in origins:gmatch('[^, ]+') do
+    local head, tail = pattern:match('^(.-)%*(.*)')
+    if pattern == origin or (head and #origin > #head + #tail and origin:sub(1, #head) == head and
+        origin:sub(#origin - #tail + 1) == tail) then return true end
+  end
+end
+
+-- A browser takes "*" literally in a request with credentials, so the answer names what was asked.
+function actions.cors(r, credentials, age, origins, methods, headers, exposed)
+  local origin, method = header_of(r, 'origin'), header_of(r, 'access-control-request-method')
+  local function set(name, value)
+    if value and value ~= '' then later(r, 'set', 'access-control-' .. name, value) end
+  end
+  local is_preflight = origin and method and r.txn.f:method() == 'OPTIONS'
+  later(r, 'add', 'vary', 'Origin')
+  later(r, 'remove', 'access-control-allow-origin')
+  later(r, 'remove', 'access-control-allow-credentials')
+  r.is_preflight = is_preflight
+  if not origin or not allows(origins, origin) then return end
+  set('allow-origin', origin)
+  set('allow-credentials', credentials == '1' and 'true')
+  set('expose-headers', exposed)
+  if not is_preflight then return end
+  set('allow-methods', methods == '*' and method or methods)
+  set('allow-headers', headers == '*' and header_of(r, 'access-control-request-headers') or headers)
+  set('max-age', age)
+end
+
+-- ---- requests -----------------------------------------------------------------------------------
+
+-- Returns false if a condition does not hold. Conditions come before all actions. The steps behind
+-- a backend are for that backend only.
+local function perform(r, rule)
+  local skips = false
+  for step in rule:gmatch('[^|]+') do
+    local words = {}
+    for word in (step .. ','):gmatch('([^,]*),') do words[#words + 1] = decode(word) end
+    local name = words[1]
+    if name == 'to' then
+      if r.backend then break end
+      r.roll = r.roll - tonumber(words[2])
+      skips = r.roll > 0
+      r.backend = not skips and words[3]
+    elseif conditions[name] then
+      if not conditions[name](r, table.unpack(words, 2)) then return false end
+    elseif not skips then
+      actions[name](r, table.unpack(words, 2))
+    end
+  end
+  return true
+end
+
+local function try(r, key)
+  local rules = get(key)
+  if not rules then return false end
+  for rule in rules:gmatch('[^!]+') do
+    if perform(r, rule) then return true end
+  end
+end
+
+local function find_rule(r, id, hosts)
+  local path, ends = r.path:sub(1, 1100):gsub('[^%w/._~-]', escape), {}
+  for at in (path .. '/'):gmatch('()/') do
+    ends[#ends + 1] = at - 1
+    if #ends > SEGMENTS_MAX then break end
+  end
+  for _, host in ipairs(hosts) do
+    local start = id .. '|' .. host .. '|'
+    r.depth = #ends - 1
+    if try(r, start .. '=' .. path) then return true end
+    for i = #ends, 1, -1 do
+      r.depth = i - 1
+      if try(r, start .. path:sub(1, ends[i])) then return true end
+    end
+  end
+end
+
+local function answer(r, status)
+  local reply = r.txn:reply({status = status})
+  if r.location and not r.is_preflight then
+    local query = r.txn.f:query()
+    reply:add_header('location',
+      r.location .. (r.new_path or r.txn.f:path()) .. (query and '?' .. query or ''))
+  end
+  for _, change in ipairs(r.changes or {}) do
+    if change[1] ~= 'add' then reply:del_header(change[2]:lower()) end
+    if change[1] ~= 'remove' then reply:add_header(change[2]:lower(), change[3]) end
+  end
+  r.txn:done(reply)
+end
+
+-- It sets the backend last, so a request goes nowhere after an error.
+core.register_action('request', {'http-req'}, function(txn)
+  local address, port, socket = txn:get_var('req.place'):match('^(.*):(%d+)|(.*)')
+  local host = txn:get_var('req.host') or ''
+  if #host > 253 then return end
+  local hosts = hosts_of(host)
+  local id, mode = find_listener(find_site(address, port), hosts, false)
+  if mode ~= 'http' and mode ~= 'https' then return end
+  local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}
+  if #socket == #id and socket ~= id then return answer(r, 421) end
+  txn:set_var('req.has_failed', 1)
+  if not find_rule(r, id, hosts) then return txn:unset_var('req.has_failed') end
+  if r.is_preflight or r.status then return answer(r, r.is_preflight and 204 or r.status) end
+  if not r.backend or r.backend == '' then return answer(r, r.failure or 500) end
+  if r.new_path then txn.http:req_set_path(r.new_path) end
+  if r.changes then
+    txn:set_priv(r.changes)
+    txn:set_var('txn.has_changes', 1)
+  end
+  txn:unset_var('req.has_failed')
+  txn:set_var('req.route', r.backend)
+end)
+
+core.register_action('response', {'http-res'}, function(txn)
+  for _, change in ipairs(txn:get_priv()) do
+    if change[1] ~= 'add' then txn.http:res_del_header(change[2]) end
+    if change[1] ~= 'remove' then txn.http:res_add_header(change[2], change[3]) end
+  end
+end)

@@ -1,0 +1,168 @@
+#include "actors/proxy/ingress/gateway_api_follow.h"
+#include "runtime/api/custom.h"
+#include "runtime/client/load_balancer.h"
+#include "runtime/client/records.h"
+
+enum { PUBLISHED = GATEWAY_API_KINDS, NAMESPACES };
+
+// ---- changes ------------------------------------------------------------------------------------
+
+bool gateway_api_follow_handle(gateway_api_follow_t *self, actor_t *me, const message_t *msg,
+                               const void *body) {
+    uint64_t at = msg->tag - self->tag;
+    if (at >= GATEWAY_API_FOLLOW_TAGS) return false;
+    if (self->informers[at]) informer_handle(self->informers[at], me, msg, body);
+    return true;
+}
+
+bool gateway_api_follow_timer(gateway_api_follow_t *self, actor_t *me, uint64_t tag) {
+    uint64_t at = tag - self->tag;
+    if (at >= GATEWAY_API_FOLLOW_TAGS) return false;
+    if (self->informers[at]) informer_timer(self->informers[at], me, tag);
+    return true;
+}
+
+void gateway_api_follow_on_service(void *arg, const record_t *was, const record_t *is) {
+    gateway_api_follow_t *self = arg;
+    self->is_dirty |= map_get(&self->used, (is ? is : was)->key) ||
+                      (was && load_balancer_is_of_gateway(RECORD_AS(Core__Service, was))) ||
+                      (is && load_balancer_is_of_gateway(RECORD_AS(Core__Service, is)));
+}
+
+static void on_object(void *arg, const record_t *was, const record_t *is) {
+    ((gateway_api_follow_t *)arg)->is_dirty |=
+        !was || !is || !object_is_custom(is->object) || !streq(was->uid, is->uid) ||
+        !streq(RECORD_AS(Custom__Object, was)->content, RECORD_AS(Custom__Object, is)->content);
+}
+
+static void on_published(void *arg, const record_t *was, const record_t *is) {
+    gateway_api_follow_t *self = arg;
+    self->is_dirty = self->has_new_list = true;
+}
+
+// ---- watching -----------------------------------------------------------------------------------
+
+static ProtobufCMessage *spec_alone(arena_t *arena, const ProtobufCMessage *object) {
+    ProtobufCMessage *slim = msg_new(arena, object->descriptor);
+    Meta__ObjectMeta *meta = object_meta(arena, slim);
+    node_t *content = custom_outline(arena, object);
+    *meta = *object_meta_read(object);
+    meta->n_managedfields = meta->n_annotations = meta->n_labels = 0;
+    node_remove(content, "status");
+    custom_set_content(arena, slim, content);
+    return slim;
+}
+
+static void end_watch(gateway_api_follow_t *self, actor_t *me, size_t at) {
+    if (!self->informers[at]) return;
+    informer_stop(self->informers[at], me);
+    informer_destroy(&self->informers[at]);
+    self->is_dirty = true;
+}
+
+static void begin_watch(gateway_api_follow_t *self, actor_t *me, size_t at, informer_spec_t spec) {
+    if (self->informers[at]) return;
+    spec.tag = self->tag + at;
+    self->informers[at] = informer_new(&spec);
+    informer_subscribe_to_all(self->informers[at], at == PUBLISHED ? on_published : on_object,
+                              self);
+    informer_start(self->informers[at], me);
+    self->is_dirty = true;
+}
+
+const Core__ConfigMap *gateway_api_follow_published(const gateway_api_follow_t *self) {
+    const record_t *r =
+        self->informers[PUBLISHED]
+            ? informer_get(self->informers[PUBLISHED], GATEWAY_API_NAMESPACE, GATEWAY_API_MAP)
+            : NULL;
+    return r ? RECORD_AS(Core__ConfigMap, r) : NULL;
+}
+
+// While the ConfigMap is missing, the watches stay as they are.
+static void follow_kinds(gateway_api_follow_t *self, actor_t *me) {
+    const Core__ConfigMap *published = gateway_api_follow_published(self);
+    for (gateway_api_kind_t k = 0; published && k < GATEWAY_API_KINDS; k++) {
+        const char *version = or_empty(
+            gateway_api_published(published, GATEWAY_API_VERSION, gateway_api_names[k].plural));
+        if (!streq(version, self->versions[k])) end_watch(self, me, k);
+        if (!*version || strlen(version) >= GATEWAY_API_VERSION_BYTES || self->informers[k])
+            continue;
+        snprintf(self->versions[k], sizeof self->versions[k], "%s", version);
+        self->kinds[k] = gateway_api_kind(k, self->versions[k]);
+        begin_watch(self, me, k, (informer_spec_t){.kind = &self->kinds[k], .slim = spec_alone});
+    }
+}
+
+bool gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me) {
+    begin_watch(self, me, PUBLISHED,
+                (informer_spec_t){.kind = &configmap_kind,
+                                  .namespace_ = GATEWAY_API_NAMESPACE,
+                                  .field_selector = "metadata.name=" GATEWAY_API_MAP});
+    begin_watch(self, me, NAMESPACES, (informer_spec_t){.kind = &namespace_kind, .shared = true});
+    follow_kinds(self, me);
+    // Masters of an earlier release refuse the ConfigMap. The Ingresses must not wait for them.
+    if (informer_is_refused(self->informers[PUBLISHED])) return true;
+    for (size_t i = 0; i < GATEWAY_API_FOLLOW_TAGS; i++)
+        if (self->informers[i] && !informer_is_synced(self->informers[i])) return false;
+    return true;
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+
+static void drop_plan(gateway_api_follow_t *self) {
+    void *value;
+    for (size_t at = 0; map_next(&self->used, &at, NULL, &value);) {
+        record_t *r = value;
+        if (value != self) record_unref(&r);
+    }
+    map_done(&self->used);
+    gateway_api_plan_done(&self->plan);
+    arena_done(&self->arena);
+}
+
+void gateway_api_follow_stop(gateway_api_follow_t *self, actor_t *me) {
+    self->has_new_list |= self->informers[PUBLISHED] != NULL;
+    for (size_t i = 0; i < GATEWAY_API_FOLLOW_TAGS; i++) end_watch(self, me, i);
+    drop_plan(self);
+}
+
+static const Core__Service *find_service(void *arg, const char *key) {
+    gateway_api_follow_t *self = arg;
+    const record_t *r = informer_get_key(self->services, key);
+    if (!map_get(&self->used, key)) map_put(&self->used, key, r ? (void *)record_ref(r) : self);
+    return r ? RECORD_AS(Core__Service, r) : NULL;
+}
+
+static const ProtobufCMessage *find_namespace(void *arg, const char *name) {
+    const record_t *r =
+        informer_get_key(((gateway_api_follow_t *)arg)->informers[NAMESPACES], name);
+    return r ? r->object : NULL;
+}
+
+static const char *secret_problem(void *arg, const char *key) {
+    const gateway_api_follow_t *self = arg;
+    return self->secret_problem(self->arg, key);
+}
+
+const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
+                                                  const network_settings_t *settings) {
+    bool is_dirty = self->is_dirty;
+    self->is_dirty = false;
+    if (!self->informers[PUBLISHED]) return NULL;
+    if (!is_dirty) return &self->plan;
+    drop_plan(self);
+    gateway_api_view_t view = {.is_on = true,
+                               .has_pool = settings->pool.len,
+                               .find_service = find_service,
+                               .find_namespace = find_namespace,
+                               .secret_problem = secret_problem,
+                               .published = gateway_api_follow_published(self),
+                               .arg = self};
+    for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
+        records_t all = self->informers[k] ? informer_all(self->informers[k]) : (records_t){0};
+        view.lists[k] =
+            (gateway_api_list_t){.at = records_objects(&self->arena, all), .len = all.len};
+    }
+    self->plan = gateway_api_plan(&self->arena, &view);
+    return &self->plan;
+}

@@ -1,0 +1,197 @@
+// gateway_api_backends - resolves backendRefs, and applies BackendTLSPolicies to them.
+#include "runtime/api/check.h"
+#include "runtime/gateway_api/gateway_api_inner.h"
+
+enum { ANCESTORS_MAX = 16 };
+
+// The authorities of all policies are in one ConfigMap.
+static const share_limit_t authority_limit = {.what = "bytes of certificate authorities",
+                                              .max = 512 << 10};
+
+typedef struct gateway_api_target {
+    gateway_api_policy_t *policy;
+    const char *section;
+    struct gateway_api_target *next; // a newer one
+} gateway_api_target_t;
+
+// ---- policies -----------------------------------------------------------------------------------
+
+static void add_target(gateway_api_planner_t *p, gateway_api_policy_t *policy,
+                       const node_t *reference) {
+    if (!gateway_api_names_core(reference, "Service", "")) return;
+    const char *key = arena_printf(&p->scratch, "%s/%s", policy->result.object.ns,
+                                   gateway_api_text(reference, "name", ""));
+    gateway_api_target_t *added = ARENA_NEW(p->arena, gateway_api_target_t), *last = NULL;
+    *added = (gateway_api_target_t){.policy = policy,
+                                    .section = gateway_api_text(reference, "sectionName", "")};
+    for (gateway_api_target_t *one = map_get(&p->targets, key); one; one = one->next) {
+        if (streq(one->section, added->section) && one->policy != policy)
+            gateway_api_fail(p, &policy->result.refusal, "Conflicted",
+                             "the older policy %s has the same target",
+                             one->policy->result.object.name);
+        last = one;
+    }
+    last ? (void)(last->next = added) : (void)map_put(&p->targets, key, added);
+}
+
+static const char *read_authorities(gateway_api_planner_t *p, gateway_api_policy_t *policy,
+                                    const node_t *validation) {
+    gateway_api_result_t *result = &policy->result;
+    if (!p->view->find_bundle)
+        return gateway_api_published(p->view->published, GATEWAY_API_AUTHORITY,
+                                     or_empty(object_meta_read(result->object.message)->uid));
+    text_t pem = {.arena = p->arena};
+    GATEWAY_API_EACH(one, validation, "caCertificateRefs") {
+        const char *key = arena_printf(&p->scratch, "%s/%s", result->object.ns,
+                                       gateway_api_text(one, "name", ""));
+        const char *bundle = NULL;
+        if (!gateway_api_names_core(one, "ConfigMap", ""))
+            gateway_api_fail(p, &result->unresolved, "InvalidKind",
+                             "a certificate authority must be a ConfigMap");
+        else if (!(bundle = p->view->find_bundle(p->view->arg, key)))
+            gateway_api_fail(p, &result->unresolved, "InvalidCACertificateRef",
+                             "ConfigMap %.400s is missing, or has no certificate in ca.crt", key);
+        if (bundle && pem.len <= authority_limit.max) text_add(&pem, bundle);
+    }
+    return result->unresolved.reason ? NULL : pem.at;
+}
+
+static void read_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy) {
+    const node_t *validation = node_get(policy->spec, "validation");
+    const node_t *options = node_get(policy->spec, "options");
+    gateway_api_fault_t *refusal = &policy->result.refusal;
+    if (gateway_api_first(validation, "subjectAltNames") ||
+        *gateway_api_text(validation, "wellKnownCACertificates", "") ||
+        (options && options->type == NODE_MAP && options->first))
+        gateway_api_fail(p, refusal, "Invalid",
+                         "Troupe does not implement subjectAltNames, wellKnownCACertificates and "
+                         "options");
+    else if (!rule_holds(rule_dns_subdomain, gateway_api_text(validation, "hostname", "")))
+        gateway_api_fail(p, refusal, "Invalid", "the hostname is not valid");
+    else if (!(policy->pem = read_authorities(p, policy, validation)))
+        gateway_api_fail(p, refusal, "NoValidCACertificate", "caCertificateRefs is not usable");
+    GATEWAY_API_EACH(one, policy->spec, "targetRefs") add_target(p, policy, one);
+}
+
+void gateway_api_add_policies(gateway_api_planner_t *p) {
+    size_t len;
+    const gateway_api_object_t *all =
+        gateway_api_by_age(p, GATEWAY_API_POLICIES, GATEWAY_API_POLICIES, &len);
+    share_item_t *items = ARENA_ARRAY(&p->scratch, share_item_t, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        gateway_api_policy_t *policy = ARENA_NEW(p->arena, gateway_api_policy_t);
+        policy->result.object = all[i];
+        policy->spec = gateway_api_spec(p->arena, &all[i]);
+        if (p->plan.parents.len) read_policy(p, policy);
+        vec_push(&p->plan.policies, policy);
+        items[i] = shares_item_of(object_meta_read(all[i].message));
+        items[i].costs[0] = strlen(or_empty(policy->pem));
+        items[i].is_exempt = false;
+    }
+    shares_divide(items, len, &authority_limit, 1);
+    for (size_t i = 0; i < len; i++) {
+        if (!items[i].exceeded) continue;
+        p->plan.policies.at[i]->pem = NULL;
+        gateway_api_fail_share(p, &p->plan.policies.at[i]->result.refusal, &items[i]);
+    }
+}
+
+static void add_ancestor(gateway_api_planner_t *p, gateway_api_policy_t *policy,
+                         const gateway_api_parent_t *gateway) {
+    gateway_api_link_t **end = &policy->result.links;
+    for (size_t len = 1; *end; end = &(*end)->next, len++)
+        if ((*end)->gateway == gateway || len == ANCESTORS_MAX) return;
+    *end = ARENA_NEW(p->arena, gateway_api_link_t);
+    (*end)->gateway = gateway;
+    (*end)->reference = json_printf(p->arena,
+                                    "{'group':'" GATEWAY_API_GROUP
+                                    "','kind':'Gateway','namespace':'%s','name':'%s'}",
+                                    gateway->object.ns, gateway->object.name);
+}
+
+// A policy for the port goes before one for the whole Service.
+static gateway_api_policy_t *find_policy(gateway_api_planner_t *p,
+                                         const gateway_api_result_t *route,
+                                         const ingress_upstream_t *backend) {
+    const gateway_api_target_t *best = NULL;
+    for (const gateway_api_target_t *one = map_get(&p->targets, backend->service_key); one;
+         one = one->next) {
+        if (*one->section && !streq(one->section, or_empty(backend->port->name))) continue;
+        if (!best || (*one->section && !*best->section)) best = one;
+        for (const gateway_api_link_t *link = route->links; link; link = link->next)
+            if (!link->refusal.reason) add_ancestor(p, one->policy, link->gateway);
+    }
+    return best ? best->policy : NULL;
+}
+
+// ---- Services -----------------------------------------------------------------------------------
+
+static bool find_port(gateway_api_planner_t *p, gateway_api_result_t *route,
+                      const node_t *reference, ingress_upstream_t *backend) {
+    gateway_api_fault_t *fault = &route->unresolved;
+    if (!gateway_api_names_core(reference, "Service", "Service"))
+        return gateway_api_fail(p, fault, "InvalidKind", "a backend must be a Service");
+    const char *key = gateway_api_resolve(p, &route->object, reference, "Service", fault);
+    if (!key) return false;
+    const Core__Service *service = p->view->find_service(p->view->arg, key);
+    if (!service || !service->spec)
+        return gateway_api_fail(p, fault, "BackendNotFound", "Service %.400s does not exist", key);
+    if (streq(or_empty(service->spec->type), "ExternalName"))
+        return gateway_api_fail(p, fault, "InvalidKind",
+                                "Service %s is of type ExternalName; use one with an EndpointSlice",
+                                key);
+    int64_t wanted = gateway_api_number(reference, "port", 0);
+    for (size_t i = 0; i < service->spec->n_ports; i++) {
+        const Core__ServicePort *port = service->spec->ports[i];
+        if (port->port != wanted || (!is_empty(port->protocol) && !streq(port->protocol, "TCP")))
+            continue;
+        *backend = (ingress_upstream_t){.service_key = key, .service = service, .port = port};
+        return true;
+    }
+    return gateway_api_fail(p, fault, "BackendNotFound", "Service %s has no TCP port %lld", key,
+                            (long long)wanted);
+}
+
+// Only appProtocol counts, not the name or number of the port.
+static ingress_protocol_t protocol_of(gateway_api_kind_t kind, const Core__ServicePort *port) {
+    const char *app = or_empty(port->appprotocol);
+    if (kind >= GATEWAY_API_TLS) return INGRESS_PROTOCOL_TCP;
+    if (strcasecmp(app, "https") == 0 || streq(app, "kubernetes.io/wss"))
+        return INGRESS_PROTOCOL_TLS;
+    return kind == GATEWAY_API_GRPC || streq(app, "kubernetes.io/h2c") || streq(app, "h2c") ||
+                   streq(app, "grpc")
+               ? INGRESS_PROTOCOL_H2C
+               : INGRESS_PROTOCOL_HTTP;
+}
+
+// The suffix of a name gives its protocol, as for the Ingresses that choose one.
+const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
+                                                   gateway_api_result_t *route,
+                                                   const node_t *reference) {
+    ingress_upstream_t backend = {0};
+    if (!find_port(p, route, reference, &backend) || !backend.port) return NULL;
+    backend.protocol = protocol_of(route->object.kind, backend.port);
+    const char *suffix = ingress_protocol_suffix(backend.protocol);
+    gateway_api_policy_t *policy =
+        backend.protocol == INGRESS_PROTOCOL_TCP ? NULL : find_policy(p, route, &backend);
+    if (policy && !policy->pem) return NULL;
+    if (policy) {
+        backend.protocol = INGRESS_PROTOCOL_TLS;
+        backend.authority = policy->pem;
+        backend.server_name = node_get_str(node_get(policy->spec, "validation"), "hostname");
+        suffix = gateway_api_hash(&p->scratch, arena_printf(&p->scratch, "%s %s",
+                                                            backend.server_name, policy->pem));
+    }
+    const Meta__ObjectMeta *meta = backend.service->metadata;
+    const char *name = arena_printf(&p->scratch, "%s_%s_%d_%s", meta->namespace_, meta->name,
+                                    backend.port->port, suffix);
+    ingress_upstream_t *known = map_get(&p->found, name);
+    if (known) return known;
+    backend.name = arena_strdup(p->arena, name);
+    backend.service_key = arena_strdup(p->arena, backend.service_key);
+    backend.authority = arena_strdup(p->arena, backend.authority);
+    backend.server_name = arena_strdup(p->arena, backend.server_name);
+    if (policy) backend.authority_id = strrchr(backend.name, '_') + 1;
+    map_put(&p->found, name, known = arena_dup(p->arena, &backend, sizeof backend));
+    return known;
+}

@@ -1,0 +1,75 @@
+// gateway_api_inner - declares what the files of the plan share.
+#pragma once
+#include "runtime/api/shares.h"
+#include "runtime/base/map.h"
+#include "runtime/gateway_api/gateway_api_plan.h"
+
+// A request costs a lookup for each label of its host and each segment of its path, up to these.
+enum { GATEWAY_API_LABELS_MAX = 10, GATEWAY_API_SEGMENTS_MAX = 32 };
+
+typedef struct {
+    arena_t *arena;
+    arena_t scratch; // for the present route
+    const gateway_api_view_t *view;
+    gateway_api_plan_t plan;
+    map_t parents; // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
+    map_t grants;  // namespace -> a list of specs
+    map_t targets; // key of a Service -> the policies for it
+    map_t found;   // name -> ingress_upstream_t
+} gateway_api_planner_t;
+
+// One match of a rule, with all that the rule does.
+typedef struct gateway_api_match {
+    const char *path, *steps; // as in the table
+    uint64_t rank;            // higher ones go first; 0: it has no condition
+    struct gateway_api_match *next;
+} gateway_api_match_t;
+
+typedef struct gateway_api_use {
+    const ingress_upstream_t *backend;
+    struct gateway_api_use *next;
+} gateway_api_use_t;
+
+typedef struct {
+    gateway_api_match_t *matches;
+    gateway_api_use_t *uses;
+} gateway_api_rules_t;
+
+// ---- reading ------------------------------------------------------------------------------------
+const char *gateway_api_text(const node_t *map, const char *key, const char *fallback);
+int64_t gateway_api_number(const node_t *map, const char *key, int64_t fallback);
+const node_t *gateway_api_spec(arena_t *arena, const gateway_api_object_t *object);
+// Returns the objects of the kinds `first` to `last`, oldest first.
+gateway_api_object_t *gateway_api_by_age(gateway_api_planner_t *p, gateway_api_kind_t first,
+                                         gateway_api_kind_t last, size_t *ret_len);
+// Returns true if the reference names this kind of the core group. `fallback` is its default kind.
+bool gateway_api_names_core(const node_t *reference, const char *kind, const char *fallback);
+bool gateway_api_is_host(const char *host); // a DNS name, perhaps with "*."
+
+// ---- deciding -----------------------------------------------------------------------------------
+// Sets the fault unless it is set already. Returns false.
+bool gateway_api_fail(gateway_api_planner_t *p, gateway_api_fault_t *fault, const char *reason,
+                      const char *format, ...) PRINTF_LIKE(4, 5);
+void gateway_api_fail_share(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                            const share_item_t *item);
+// Returns the key of the object that the reference names, or NULL if no ReferenceGrant allows it.
+const char *gateway_api_resolve(gateway_api_planner_t *p, const gateway_api_object_t *from,
+                                const node_t *reference, const char *kind,
+                                gateway_api_fault_t *fault);
+bool gateway_api_is_allowed(const gateway_api_planner_t *p, gateway_api_allowed_t allowed,
+                            const char *owner_ns, const char *ns);
+// Returns NULL if the reference names no Gateway or ListenerSet of Troupe's classes.
+gateway_api_parent_t *gateway_api_find_parent(gateway_api_planner_t *p, const node_t *reference,
+                                              const char *ns);
+const char *gateway_api_hash(arena_t *arena, const char *text); // 16 digits of SHA-256
+
+// ---- the stages ---------------------------------------------------------------------------------
+void gateway_api_add_listeners(gateway_api_planner_t *p);
+void gateway_api_add_policies(gateway_api_planner_t *p);
+void gateway_api_add_routes(gateway_api_planner_t *p);
+gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
+                                           const node_t *spec);
+// Returns NULL if requests for this backendRef must fail.
+const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
+                                                   gateway_api_result_t *route,
+                                                   const node_t *reference);

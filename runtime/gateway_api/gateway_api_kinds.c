@@ -1,0 +1,42 @@
+#include "runtime/gateway_api/gateway_api_kinds.h"
+#include "runtime/api/custom.h"
+
+const gateway_api_names_t gateway_api_names[GATEWAY_API_KINDS] = {
+    [GATEWAY_API_CLASSES] = {"GatewayClass", "gatewayclasses"},
+    [GATEWAY_API_GATEWAYS] = {"Gateway", "gateways"},
+    [GATEWAY_API_SETS] = {"ListenerSet", "listenersets"},
+    [GATEWAY_API_GRANTS] = {"ReferenceGrant", "referencegrants"},
+    [GATEWAY_API_POLICIES] = {"BackendTLSPolicy", "backendtlspolicies"},
+    [GATEWAY_API_HTTP] = {"HTTPRoute", "httproutes"},
+    [GATEWAY_API_GRPC] = {"GRPCRoute", "grpcroutes"},
+    [GATEWAY_API_TLS] = {"TLSRoute", "tlsroutes"},
+    [GATEWAY_API_TCP] = {"TCPRoute", "tcproutes"},
+};
+
+kind_t gateway_api_kind(gateway_api_kind_t kind, const char *version) {
+    kind_t row = any_custom_kind;
+    row.group = GATEWAY_API_GROUP;
+    row.version = version;
+    row.name = gateway_api_names[kind].name;
+    row.plural = gateway_api_names[kind].plural;
+    row.namespaced = kind != GATEWAY_API_CLASSES;
+    return row;
+}
+
+const char *gateway_api_published(const Core__ConfigMap *map, const char *prefix,
+                                  const char *name) {
+    for (size_t i = 0; map && i < map->n_data; i++) {
+        const char *key = or_empty(map->data[i]->key);
+        if (has_prefix(key, prefix) && streq(key + strlen(prefix), name))
+            return map->data[i]->value;
+    }
+    return NULL;
+}
+
+bool gateway_api_is_reserved_port(int64_t port) {
+    enum { NODE_PORT_FIRST = 30000, NODE_PORT_LAST = 32767 };
+    static const int reserved[] = {22, 53, 6440, 6441, 6443, 10250};
+    for (size_t i = 0; i < LENGTH_OF(reserved); i++)
+        if (port == reserved[i]) return true;
+    return port < 1 || port > UINT16_MAX || (port >= NODE_PORT_FIRST && port <= NODE_PORT_LAST);
+}

@@ -1,0 +1,193 @@
+#include "runtime/api/check.h"
+#include "runtime/api/custom.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/gateway_api/gateway_api_inner.h"
+
+// ---- reading ------------------------------------------------------------------------------------
+
+const node_t *gateway_api_first(const node_t *map, const char *key) {
+    const node_t *list = node_get(map, key);
+    return list && list->type == NODE_LIST ? list->first : NULL;
+}
+
+const char *gateway_api_text(const node_t *map, const char *key, const char *fallback) {
+    const char *text = node_get_str(map, key);
+    return text ? text : fallback;
+}
+
+int64_t gateway_api_number(const node_t *map, const char *key, int64_t fallback) {
+    const node_t *value = node_get(map, key);
+    int64_t number;
+    return value && node_is_int(value, &number) ? number : fallback;
+}
+
+const node_t *gateway_api_spec(arena_t *arena, const gateway_api_object_t *object) {
+    return node_get(custom_content(arena, object->message), "spec");
+}
+
+static int age_order(const void *left, const void *right) {
+    const gateway_api_object_t *a = left, *b = right;
+    int64_t a_ms = time_wall_ms(object_meta_read(a->message)->creationtimestamp);
+    int64_t b_ms = time_wall_ms(object_meta_read(b->message)->creationtimestamp);
+    if (a_ms != b_ms) return a_ms < b_ms ? -1 : 1;
+    int order = strcmp(a->ns, b->ns);
+    if (!order) order = strcmp(a->name, b->name);
+    return order ? order : (int)a->kind - (int)b->kind;
+}
+
+gateway_api_object_t *gateway_api_by_age(gateway_api_planner_t *p, gateway_api_kind_t first,
+                                         gateway_api_kind_t last, size_t *ret_len) {
+    size_t len = 0;
+    for (gateway_api_kind_t k = first; k <= last; k++) len += p->view->lists[k].len;
+    gateway_api_object_t *all = ARENA_ARRAY(p->arena, gateway_api_object_t, len + 1), *next = all;
+    for (gateway_api_kind_t k = first; k <= last; k++)
+        for (size_t i = 0; i < p->view->lists[k].len; i++) {
+            const Meta__ObjectMeta *meta = object_meta_read(p->view->lists[k].at[i]);
+            *next++ = (gateway_api_object_t){.kind = k,
+                                             .message = p->view->lists[k].at[i],
+                                             .ns = or_empty(meta->namespace_),
+                                             .name = or_empty(meta->name)};
+        }
+    qsort(all, len, sizeof *all, age_order);
+    *ret_len = len;
+    return all;
+}
+
+bool gateway_api_names_core(const node_t *reference, const char *kind, const char *fallback) {
+    return !*gateway_api_text(reference, "group", "") &&
+           streq(gateway_api_text(reference, "kind", fallback), kind);
+}
+
+bool gateway_api_is_host(const char *host) {
+    size_t dots = 0;
+    if (!has_prefix(host, "*.")) return rule_holds(rule_dns_subdomain, host);
+    for (const char *c = host; *c; c++) dots += *c == '.';
+    return dots <= GATEWAY_API_LABELS_MAX && rule_holds(rule_dns_subdomain, host + 2);
+}
+
+const char *gateway_api_hash(arena_t *arena, const char *text) {
+    enum { DIGITS = 16 };
+    return arena_strndup(arena, csi_hash(arena, text), DIGITS);
+}
+
+// ---- deciding -----------------------------------------------------------------------------------
+
+bool gateway_api_fail(gateway_api_planner_t *p, gateway_api_fault_t *fault, const char *reason,
+                      const char *format, ...) {
+    if (fault->reason) return false;
+    text_t message = {.arena = p->arena};
+    va_list args;
+    va_start(args, format);
+    text_addv(&message, format, args);
+    va_end(args);
+    *fault = (gateway_api_fault_t){.reason = reason, .message = text_str(&message)};
+    return false;
+}
+
+void gateway_api_fail_share(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                            const share_item_t *item) {
+    *fault = (gateway_api_fault_t){0};
+    gateway_api_fail(p, fault, SHARE_EVENT_REASON,
+                     "namespace %s exceeds its share of the nodes' %llu %s", item->namespace_name,
+                     (unsigned long long)item->exceeded->max, item->exceeded->what);
+}
+
+static bool grant_allows(const node_t *grant, const gateway_api_object_t *from, const char *kind,
+                         const char *name) {
+    bool has_source = false;
+    GATEWAY_API_EACH(one, grant, "from")
+        has_source |=
+            streq(gateway_api_text(one, "group", ""), GATEWAY_API_GROUP) &&
+            streq(gateway_api_text(one, "kind", ""), gateway_api_names[from->kind].name) &&
+            streq(gateway_api_text(one, "namespace", ""), from->ns);
+    GATEWAY_API_EACH(one, grant, "to")
+        if (gateway_api_names_core(one, kind, "") &&
+            streq(gateway_api_text(one, "name", name), name))
+            return has_source;
+    return false;
+}
+
+const char *gateway_api_resolve(gateway_api_planner_t *p, const gateway_api_object_t *from,
+                                const node_t *reference, const char *kind,
+                                gateway_api_fault_t *fault) {
+    const char *ns = gateway_api_text(reference, "namespace", from->ns);
+    const char *name = gateway_api_text(reference, "name", "");
+    const char *key = arena_printf(&p->scratch, "%s/%s", ns, name);
+    if (streq(ns, from->ns)) return key;
+    const node_t *grants = map_get(&p->grants, ns);
+    for (const node_t *grant = grants ? grants->first : NULL; grant; grant = grant->next)
+        if (grant_allows(grant, from, kind, name)) return key;
+    gateway_api_fail(p, fault, "RefNotPermitted", "no ReferenceGrant allows the use of %s %.400s",
+                     kind, key);
+    return NULL;
+}
+
+bool gateway_api_is_allowed(const gateway_api_planner_t *p, gateway_api_allowed_t allowed,
+                            const char *owner_ns, const char *ns) {
+    if (!streq(allowed.from, "Selector"))
+        return streq(allowed.from, "All") || (streq(allowed.from, "Same") && streq(owner_ns, ns));
+    const ProtobufCMessage *found = p->view->find_namespace(p->view->arg, ns);
+    return found && allowed.selector && selector_matches(allowed.selector, found);
+}
+
+gateway_api_parent_t *gateway_api_find_parent(gateway_api_planner_t *p, const node_t *reference,
+                                              const char *ns) {
+    if (!streq(gateway_api_text(reference, "group", GATEWAY_API_GROUP), GATEWAY_API_GROUP))
+        return NULL;
+    return map_get(&p->parents, arena_printf(&p->scratch, "%s %s/%s",
+                                             gateway_api_text(reference, "kind", "Gateway"),
+                                             gateway_api_text(reference, "namespace", ns),
+                                             gateway_api_text(reference, "name", "")));
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+
+static void add_grants(gateway_api_planner_t *p) {
+    size_t len;
+    const gateway_api_object_t *all =
+        gateway_api_by_age(p, GATEWAY_API_GRANTS, GATEWAY_API_GRANTS, &len);
+    for (size_t i = 0; i < len; i++) {
+        node_t *list = map_get(&p->grants, all[i].ns);
+        node_t *spec = node_dup(p->arena, gateway_api_spec(p->arena, &all[i]));
+        if (!list) map_put(&p->grants, all[i].ns, list = node_new(p->arena, NODE_LIST));
+        if (spec) node_add(list, spec);
+    }
+}
+
+gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *view) {
+    gateway_api_planner_t p = {.arena = arena, .view = view};
+    add_grants(&p);
+    gateway_api_add_listeners(&p);
+    gateway_api_add_policies(&p);
+    gateway_api_add_routes(&p);
+    arena_done(&p.scratch);
+    map_done(&p.parents);
+    map_done(&p.grants);
+    map_done(&p.targets);
+    map_done(&p.found);
+    return p.plan;
+}
+
+void gateway_api_plan_done(gateway_api_plan_t *plan) {
+    vec_done(&plan->classes);
+    vec_done(&plan->parents);
+    vec_done(&plan->listeners);
+    vec_done(&plan->routes);
+    vec_done(&plan->policies);
+    vec_done(&plan->backends);
+    vec_done(&plan->rows);
+}
+
+void gateway_api_plan_merge(const gateway_api_plan_t *plan, ingress_plan_t *into) {
+    CLEANUP(map_done) map_t names = {.borrows_keys = true};
+    for (size_t i = 0; i < into->backends.len; i++)
+        map_put(&names, into->backends.at[i].name, into);
+    for (size_t i = 0; i < plan->backends.len; i++)
+        if (!map_get(&names, plan->backends.at[i].name))
+            vec_push(&into->backends, plan->backends.at[i]);
+    into->gateways = plan;
+}
+
+bool gateway_api_has_certificates(const gateway_api_listener_t *listener) {
+    return listener->is_open && listener->secrets_len && !listener->lacks_certificate;
+}

@@ -1,0 +1,145 @@
+// gateway_api_plan - turns Gateways and their routes into listeners, backends and a table. Pure.
+//
+// The controller makes the statuses from this plan (gateway_api_status.h). Each node adds it to the
+// plan of its Ingresses, and serves both. It relies on no default and no check of the definitions.
+//
+// The table has three kinds of rows. A site is "ADDRESS:PORT", or "*:PORT" on the nodes' addresses.
+//
+//     SITE             http, tls or tcp
+//     SITE|HOST        ID,MODE of the listener; "closed" is the mode of one without a certificate
+//     ID|HOST|PATH     the rules, best first, separated by "!". "=" precedes an exact path
+//
+// A rule is a list of steps: "method,GET|set,x-a,b|to,1,default_web_80". Users' text is
+// percent-encoded. actors/proxy/ingress/gateway_api.lua performs the steps.
+#pragma once
+#include "runtime/api/ingress/ingress_plan.h"
+#include "runtime/api/selector.h"
+#include "runtime/api/tree/node.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
+
+typedef struct {
+    const ProtobufCMessage *const *at;
+    size_t len;
+} gateway_api_list_t;
+
+typedef struct {
+    gateway_api_list_t lists[GATEWAY_API_KINDS];
+    bool is_on;    // the setting `ingress`
+    bool has_pool; // each Gateway has its own address
+    // Keys are "NAMESPACE/NAME".
+    const Core__Service *(*find_service)(void *arg, const char *key);
+    const ProtobufCMessage *(*find_namespace)(void *arg, const char *name);
+    const char *(*secret_problem)(void *arg, const char *key); // NULL: it is usable
+    // Returns the certificates of a ConfigMap as PEM, or NULL. Nodes have no such function.
+    const char *(*find_bundle)(void *arg, const char *key);
+    const Core__ConfigMap *published; // on nodes; may be NULL
+    void *arg;
+} gateway_api_view_t;
+
+// The reason and the message of a condition that is not as wanted. Zero: all is well.
+typedef struct {
+    const char *reason, *message;
+} gateway_api_fault_t;
+
+typedef struct {
+    gateway_api_kind_t kind;
+    const ProtobufCMessage *message;
+    const char *ns, *name;
+} gateway_api_object_t;
+
+// The namespaces whose objects may attach.
+typedef struct {
+    const char *from;
+    const selector_t *selector; // NULL: none, or not valid
+} gateway_api_allowed_t;
+
+typedef enum {
+    GATEWAY_API_MODE_NONE,
+    GATEWAY_API_MODE_HTTP,
+    GATEWAY_API_MODE_HTTPS,
+    GATEWAY_API_MODE_TERMINATE,
+    GATEWAY_API_MODE_PASSTHROUGH,
+    GATEWAY_API_MODE_TCP,
+} gateway_api_mode_t;
+
+typedef struct gateway_api_parent gateway_api_parent_t;
+typedef struct {
+    gateway_api_parent_t *parent;
+    const char *name, *host, *id; // the id is a hash in hexadecimal
+    int port;
+    gateway_api_mode_t mode;
+    unsigned kinds; // a bit for each kind of route
+    gateway_api_allowed_t allowed;
+    const char **secret_keys;
+    size_t secrets_len, routes_len;
+    const void *last_route; // so that a route counts once
+    gateway_api_fault_t refusal, unresolved;
+    bool lacks_certificate;
+    bool is_open; // the nodes listen on its port
+} gateway_api_listener_t;
+
+// A Gateway or a ListenerSet.
+struct gateway_api_parent {
+    gateway_api_object_t object;
+    const node_t *spec;
+    gateway_api_parent_t *gateway; // itself, for a Gateway
+    gateway_api_listener_t *listeners;
+    size_t listeners_len;
+    gateway_api_fault_t refusal;
+    // Only Gateways have the rest.
+    gateway_api_fault_t unassigned;
+    gateway_api_allowed_t allowed;
+    const char *service_name, *wanted_address;
+    const Core__Service *service; // NULL: it has none yet
+    bool is_name_taken;           // by another Service
+    size_t sets_len, ports_len;
+};
+
+typedef struct gateway_api_link {
+    const char *reference; // the parentRef, as JSON
+    const gateway_api_parent_t *gateway;
+    gateway_api_fault_t refusal;
+    struct gateway_api_link *next;
+} gateway_api_link_t;
+
+typedef struct {
+    gateway_api_object_t object;
+    gateway_api_link_t *links; // for a policy, its ancestors
+    gateway_api_fault_t refusal, unresolved, partial;
+} gateway_api_result_t;
+
+typedef struct {
+    gateway_api_result_t result;
+    const node_t *spec;
+    const char *pem; // NULL: not usable
+} gateway_api_policy_t;
+
+typedef struct {
+    const char *key, *value;
+} gateway_api_row_t;
+
+typedef struct gateway_api_plan {
+    VEC(gateway_api_result_t) classes;
+    VEC(gateway_api_parent_t *) parents;     // Gateways, then ListenerSets; oldest first
+    VEC(gateway_api_listener_t *) listeners; // the accepted ones
+    VEC(gateway_api_result_t) routes;        // also those of other controllers
+    VEC(gateway_api_policy_t *) policies;
+    VEC(ingress_upstream_t) backends;
+    VEC(gateway_api_row_t) rows;
+} gateway_api_plan_t;
+
+// Rows, ids, keys of Secrets and backends are in the arena, but the backends borrow their Services.
+// The rest may borrow from the view.
+gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *view);
+void gateway_api_plan_done(gateway_api_plan_t *plan);
+// Makes it a part of the plan of the Ingresses, which borrows it.
+void gateway_api_plan_merge(const gateway_api_plan_t *plan, ingress_plan_t *into);
+// Returns true if HAProxy ends TLS for the listener.
+bool gateway_api_has_certificates(const gateway_api_listener_t *listener);
+
+// Returns the first item of the list at this key, or NULL.
+const node_t *gateway_api_first(const node_t *map, const char *key);
+// NOLINTBEGIN(bugprone-macro-parentheses)
+#define GATEWAY_API_EACH(item, map, key) \
+    for (const node_t *item = gateway_api_first(map, key); item; item = item->next)
+// NOLINTEND(bugprone-macro-parentheses)

@@ -1,0 +1,214 @@
+// gateway_api_routes - attaches routes to listeners, and puts their rules into the table.
+#include "runtime/api/suspect.h"
+#include "runtime/gateway_api/gateway_api_inner.h"
+
+enum { PARENTS_MAX = 32, HOSTS_MAX = 1024, KEY_EXTRA_BYTES = 20 };
+
+enum { COST_ROWS, COST_BYTES, COST_BACKENDS, COSTS };
+static const share_limit_t limits[COSTS] = {
+    [COST_ROWS] = {.what = "matches of routes", .max = 50000},
+    [COST_BYTES] = {.what = "bytes of routes", .max = 8 << 20},
+    [COST_BACKENDS] = {.what = "backends of routes", .max = 10000},
+};
+
+// A host of a route at a listener.
+typedef struct gateway_api_place {
+    const gateway_api_listener_t *listener;
+    const char *host;
+    struct gateway_api_place *next;
+} gateway_api_place_t;
+
+typedef struct {
+    gateway_api_place_t *places;
+    size_t places_len, hosts_bytes;
+    gateway_api_rules_t rules;
+} gateway_api_route_t;
+
+// ---- attaching ----------------------------------------------------------------------------------
+
+static bool covers(const char *pattern, const char *host) {
+    return !*pattern || streq(pattern, host) || (*pattern == '*' && has_suffix(host, pattern + 1));
+}
+
+// Returns false if the two have no host in common.
+static bool add_place(gateway_api_planner_t *p, gateway_api_route_t *route,
+                      const gateway_api_listener_t *l, const char *host) {
+    if (!covers(l->host, host) && !covers(host, l->host)) return false;
+    if (!l->is_open || l->lacks_certificate) return true;
+    if (covers(host, l->host)) host = l->host;
+    route->hosts_bytes += strlen(host);
+    if (++route->places_len > limits[COST_ROWS].max) return true; // no share has room for it
+    gateway_api_place_t place = {.listener = l,
+                                 .host = arena_strdup(p->arena, host),
+                                 .next = route->places};
+    route->places = arena_dup(p->arena, &place, sizeof place);
+    return true;
+}
+
+static bool add_places(gateway_api_planner_t *p, gateway_api_route_t *route,
+                       const gateway_api_listener_t *l, const node_t *spec) {
+    if (l->mode == GATEWAY_API_MODE_TCP || !gateway_api_first(spec, "hostnames"))
+        return add_place(p, route, l, "");
+    bool has_one = false;
+    GATEWAY_API_EACH(host, spec, "hostnames") has_one |= add_place(p, route, l, host->text);
+    return has_one;
+}
+
+static gateway_api_fault_t attach(gateway_api_planner_t *p, const gateway_api_object_t *object,
+                                  gateway_api_route_t *route, const node_t *spec,
+                                  const node_t *reference) {
+    static const gateway_api_fault_t outcomes[] = {
+        {"NoMatchingParent", "the parent has no accepted listener with this name and port"},
+        {"NotAllowedByListeners", "no listener allows this kind of route from this namespace"},
+        {"NoMatchingListenerHostname", "no listener has a hostname in common with this route"},
+        {0},
+    };
+    enum { NO_LISTENER, NOT_ALLOWED, NO_HOST, ATTACHED } best = NO_LISTENER;
+    gateway_api_parent_t *parent = gateway_api_find_parent(p, reference, object->ns);
+    for (size_t i = 0; i < parent->listeners_len; i++) {
+        gateway_api_listener_t *l = &parent->listeners[i];
+        if (l->refusal.reason || gateway_api_number(reference, "port", l->port) != l->port ||
+            !streq(gateway_api_text(reference, "sectionName", l->name), l->name))
+            continue;
+        if (best < NOT_ALLOWED) best = NOT_ALLOWED;
+        if (!(l->kinds & 1U << object->kind) ||
+            !gateway_api_is_allowed(p, l->allowed, parent->object.ns, object->ns))
+            continue;
+        if (best < NO_HOST) best = NO_HOST;
+        if (l->last_route != object->message && !add_places(p, route, l, spec)) continue;
+        l->routes_len += l->last_route != object->message;
+        l->last_route = object->message;
+        best = ATTACHED;
+    }
+    return outcomes[best];
+}
+
+static bool has_valid_hosts(const node_t *spec) {
+    size_t len = 0;
+    GATEWAY_API_EACH(host, spec, "hostnames")
+        if (++len > HOSTS_MAX || host->type != NODE_STRING || !gateway_api_is_host(host->text))
+            return false;
+    return true;
+}
+
+static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
+                       gateway_api_route_t *route) {
+    const kind_t kind = gateway_api_kind(result->object.kind, "v1");
+    SUSPECT_MARK(suspect_of("ingress", &kind, result->object.message));
+    if (suspect_leave_out(suspect_mark.suspect)) return;
+    const node_t *spec = gateway_api_spec(&p->scratch, &result->object);
+    bool is_valid = has_valid_hosts(spec);
+    gateway_api_link_t **end = &result->links;
+    size_t len = 0;
+    GATEWAY_API_EACH(reference, spec, "parentRefs") {
+        const gateway_api_parent_t *parent =
+            gateway_api_find_parent(p, reference, result->object.ns);
+        if (!parent || ++len > PARENTS_MAX) continue;
+        text_t json = {.arena = &p->scratch};
+        node_write_json(reference, &json);
+        gateway_api_link_t *link = *end = ARENA_NEW(p->arena, gateway_api_link_t);
+        link->reference = arena_strdup(p->arena, json.at);
+        link->gateway = parent->gateway;
+        if (is_valid)
+            link->refusal = attach(p, &result->object, route, spec, reference);
+        else
+            gateway_api_fail(p, &link->refusal, "UnsupportedValue", "a hostname is not valid");
+        end = &link->next;
+    }
+    if (result->links) route->rules = gateway_api_read_rules(p, result, spec);
+}
+
+static share_item_t costs_of(const gateway_api_object_t *object, const gateway_api_route_t *route) {
+    share_item_t item = shares_item_of(object_meta_read(object->message));
+    CLEANUP(imap_done) imap_t backends = {0};
+    for (const gateway_api_match_t *m = route->rules.matches; m; m = m->next) {
+        item.costs[COST_ROWS] += route->places_len;
+        item.costs[COST_BYTES] +=
+            route->hosts_bytes +
+            route->places_len * (KEY_EXTRA_BYTES + strlen(m->path) + strlen(m->steps));
+    }
+    for (const gateway_api_use_t *use = route->rules.uses; use && route->places; use = use->next)
+        imap_put(&backends, (uintptr_t)use->backend, &backends);
+    item.costs[COST_BACKENDS] = imap_len(&backends);
+    return item;
+}
+
+// ---- the table ----------------------------------------------------------------------------------
+
+typedef struct {
+    const char *key;
+    const gateway_api_match_t *match;
+    size_t order; // by the age of the route, then by the position in it
+} gateway_api_candidate_t;
+typedef VEC(gateway_api_candidate_t) gateway_api_candidates_t;
+
+static int candidate_order(const void *left, const void *right) {
+    const gateway_api_candidate_t *a = left, *b = right;
+    int order = strcmp(a->key, b->key);
+    if (order) return order;
+    if (a->match->rank != b->match->rank) return a->match->rank > b->match->rank ? -1 : 1;
+    return a->order < b->order ? -1 : 1;
+}
+
+static void add_candidates(gateway_api_planner_t *p, const gateway_api_route_t *route,
+                           gateway_api_candidates_t *all, map_t *backends) {
+    for (const gateway_api_place_t *place = route->places; place; place = place->next)
+        for (const gateway_api_match_t *m = route->rules.matches; m; m = m->next) {
+            const gateway_api_candidate_t one = {.key = arena_printf(p->arena, "%s|%s|%s",
+                                                                     place->listener->id,
+                                                                     place->host, m->path),
+                                                 .match = m,
+                                                 .order = all->len};
+            vec_push(all, one);
+        }
+    for (const gateway_api_use_t *use = route->rules.uses; use && route->places; use = use->next)
+        map_put(backends, use->backend->name, (void *)use->backend);
+}
+
+// Rules behind one without conditions get no request, and are left out.
+static void add_rows(gateway_api_planner_t *p, gateway_api_candidates_t *all) {
+    if (all->len) qsort(all->at, all->len, sizeof *all->at, candidate_order);
+    for (size_t first = 0, next; first < all->len; first = next) {
+        gateway_api_row_t row = {.key = all->at[first].key, .value = all->at[first].match->steps};
+        text_t more = {.arena = p->arena};
+        for (next = first + 1; next < all->len && streq(all->at[next].key, row.key); next++)
+            if (all->at[next - 1].match->rank)
+                text_addf(&more, "%s!%s", more.len ? "" : row.value, all->at[next].match->steps);
+        if (more.len) row.value = more.at;
+        vec_push(&p->plan.rows, row);
+    }
+}
+
+// Backends are sorted by name, so that a new route to a known backend needs no reload.
+static void add_backends(gateway_api_planner_t *p, const map_t *backends) {
+    const char **names = map_sorted_keys(backends);
+    for (size_t i = 0; i < map_len(backends); i++)
+        vec_push(&p->plan.backends, *(const ingress_upstream_t *)map_get(backends, names[i]));
+    free(names);
+}
+
+void gateway_api_add_routes(gateway_api_planner_t *p) {
+    size_t len;
+    const gateway_api_object_t *all =
+        gateway_api_by_age(p, GATEWAY_API_HTTP, GATEWAY_API_TCP, &len);
+    CLEANUP(arena_done) arena_t own = {0};
+    gateway_api_route_t *routes = ARENA_ARRAY(&own, gateway_api_route_t, len + 1);
+    share_item_t *items = ARENA_ARRAY(&own, share_item_t, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        vec_push(&p->plan.routes, (gateway_api_result_t){.object = all[i]});
+        arena_clear(&p->scratch);
+        if (p->plan.parents.len) read_route(p, &p->plan.routes.at[i], &routes[i]);
+        items[i] = costs_of(&all[i], &routes[i]);
+    }
+    shares_divide(items, len, limits, COSTS);
+    gateway_api_candidates_t candidates = {0};
+    CLEANUP(map_done) map_t backends = {.borrows_keys = true};
+    for (size_t i = 0; i < len; i++)
+        if (items[i].exceeded)
+            gateway_api_fail_share(p, &p->plan.routes.at[i].refusal, &items[i]);
+        else
+            add_candidates(p, &routes[i], &candidates, &backends);
+    add_rows(p, &candidates);
+    add_backends(p, &backends);
+    vec_done(&candidates);
+}

@@ -1,0 +1,170 @@
+#!/usr/bin/env bash
+# Gateways on the nodes' ports beside an Ingress, then with addresses of their own. The pod runs on w1.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/network/gateway_api.sh
+. "$(dirname "$0")/gateway_api.sh"
+lab_cluster 1
+AT=${IP_OF[w1]}
+
+is() { local wanted=$1 got; shift; got=$("$@" 2>&1); grep -qE -- "$wanted" <<< "$got" || { echo "wanted /$wanted/ in: $got"; false; }; } # REGEX COMMAND…
+soon() { check "$1" until_true 15 is "${@:2}"; } # WHAT REGEX COMMAND…
+fetch() { from_lan curl -sk --noproxy '*' --max-time "${WAIT:-$(limit_s 5)}" --connect-to "::$AT:" -w ' %{http_code}' "$@"; }
+subject() { fetch -v "$@" 2>&1 | grep 'subject:'; }
+configure() { cluster m1 network "$@" > /dev/null; }
+apply() { ctl apply -f - > /dev/null; }
+put() { gateway_api_object "$@" | apply; }
+to() { echo "backendRefs: [{name: echo, port: $1}]"; }
+route() { put HTTPRoute "$1" "parentRefs: [{name: ${3:-web}}], hostnames: [$1], rules: [$2]"; } # NAME RULES [GATEWAY]
+conditions() { ctl get "$1" -o jsonpath="{range .status${2:-}.conditions[*]}{.type}={.status} {.reason} {.message}{'\n'}{end}"; } # OBJECT [PATH]
+haproxy_pid() { on w1 pgrep -nx haproxy; }
+certificate() { # NAME
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$1" -addext "subjectAltName=DNS:$1" \
+        -keyout "$WORK/$1.key" -out "$WORK/$1.crt" 2> /dev/null
+    ctl create secret tls "$1" --cert="$WORK/$1.crt" --key="$WORK/$1.key" > /dev/null
+}
+for name in pod listener ingress; do certificate $name; done
+apply << 'Y'
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: echo}
+data:
+  default.conf: |
+    access_log off;
+    server {
+      listen 8001; listen 8002; listen 8443 ssl;
+      ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key;
+      return 200 '$server_port $request_uri a=$http_x_a for=$http_x_forwarded_for $http_x_forwarded_proto:$http_x_forwarded_port$http_x_troupe_place';
+    }
+---
+apiVersion: v1
+kind: Pod
+metadata: {name: echo, labels: {app: echo}}
+spec:
+  containers: [{name: main, image: nginx, volumeMounts: [{name: config, mountPath: /etc/nginx/conf.d}, {name: tls, mountPath: /tls}]}]
+  volumes: [{name: config, configMap: {name: echo}}, {name: tls, secret: {secretName: pod}}]
+---
+{apiVersion: v1, kind: Service, metadata: {name: echo}, spec: {selector: {app: echo},
+ ports: [{name: a, port: 8001}, {name: b, port: 8002}, {name: c, port: 8443}]}}
+Y
+check "the pod is ready" ctl wait --for=condition=Ready pod/echo --timeout="$(limit_s 30)s"
+
+# ---- on the nodes' ports --------------------------------------------------------------------------------
+gateway_api_definitions | apply
+soon "the definitions bring the class" '^Accepted=True' conditions gatewayclass/troupe
+put GatewayClass other 'controllerName: example.com/other'
+put Gateway foreign 'gatewayClassName: other, listeners: [{name: http, port: 80, protocol: HTTP}]'
+check "but no HAProxy" is '^0$' on w1 pgrep -cx haproxy
+put Gateway web 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}, {name: more, port: 8080, protocol: HTTP},
+    {name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: listener}]}},
+    {name: tls, port: 443, protocol: TLS, hostname: pod, tls: {mode: Passthrough}}, {name: tcp, port: 9000, protocol: TCP}]'
+route shop "{$(to 8001)}"
+put TLSRoute pod "parentRefs: [{name: web}], hostnames: [pod], rules: [{$(to 8443)}]"
+put TCPRoute tcp "parentRefs: [{name: web}], rules: [{$(to 8002)}]"
+soon "a route is served without any setting" "^8001 / a= for=$NET.1 http:80 200$" fetch http://shop/
+soon "with HTTPS" "for=$NET.1 https:443 200$" fetch https://shop/
+check "and on another port" is 'http:8080 200$' fetch http://shop:8080/
+soon "TLS is passed through" CN=pod subject https://pod/
+soon "so is TCP" '^8002 .* for= ' fetch http://any:9000/
+soon "the Gateway has the nodes' addresses" "$AT" ctl get gateway web -o jsonpath='{.status.addresses[*].value}'
+check_empty "a Gateway of another class has no status" ctl get gateway foreign -o jsonpath='{.status}'
+apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: old}, spec: {tls: [{secretName: ingress}],
+    rules: [{host: old, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
+soon "an Ingress shares the ports" "^8002 .* for=$NET.1 https:443 200$" fetch https://old/
+soon "and keeps its certificate" CN=ingress subject https://old/
+check "the listener keeps its own" is CN=listener subject https://shop/
+check "the Ingress is not on the other ports" is ' 404$' fetch http://old:8080/
+check "a client cannot choose its port" is ' 404$' fetch -H 'X-Troupe-Place: *:80|' http://old:8080/
+put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}]'
+soon "a second Gateway for the same port says what it needs" 'HostnameConflict .*loadBalancer=RANGE' conditions gateway/second '.listeners[0]'
+check_agreement
+
+# ---- changes ----------------------------------------------------------------------------------------------
+before=$(haproxy_pid)
+text='%[src] ${HOME} #;|!,&\"'\''%41'
+quoted=\'${text//\'/\'\'}\'
+route text "{matches: [{path: {value: '/a;b#c'}, headers: [{name: 'x-#|', value: $quoted}], queryParams: [{name: 'q|', value: 'a,b c'}]}], $(to 8001),
+    filters: [{type: RequestHeaderModifier, requestHeaderModifier: {set: [{name: x-a, value: $quoted}]}},
+              {type: URLRewrite, urlRewrite: {path: {type: ReplacePrefixMatch, replacePrefixMatch: '/%[src] x'}}}]}"
+odd=(-H "x-#|: $text" 'http://text//a;b%23c/d%2Fe?q|=a%2Cb+c')
+until_true 15 is ' 200$' fetch "${odd[@]}" > /dev/null
+check_same "users' text stays text" "8001 /%25%5Bsrc%5D%20x/d%2Fe?q|=a%2Cb+c a=$text for=$NET.1 http:80 200" "$(fetch "${odd[@]}")"
+long=$(printf '%04000d' 0)
+route long "{$(to 8001), filters: [{type: ResponseHeaderModifier, responseHeaderModifier: {add: [{name: a, value: '$long'}, {name: b, value: '1$long'}]}}]}"
+soon "a long rule arrives whole" "^b: 1$long.$" fetch -i http://long/
+route guarded "{matches: [{path: {value: /admin}}], $(to 8001), filters: [{type: ExtensionRef, extensionRef: {name: password}}]}, {$(to 8001)}"
+soon "a rule with an unknown filter fails" ' 500$' fetch http://guarded/admin/x
+check "the other rule serves" is ' 200$' fetch http://guarded/
+soon "the status says so" '^PartiallyInvalid=True UnsupportedValue .*ExtensionRef' conditions httproute/guarded '.parents[0]'
+# cert-manager's solver adds such a route beside one that redirects the host.
+route site '{filters: [{type: RequestRedirect, requestRedirect: {scheme: https, statusCode: 301}}]}'
+put HTTPRoute solver "parentRefs: [{name: web, sectionName: http}], hostnames: [site],
+    rules: [{matches: [{path: {type: Exact, value: /.well-known/acme-challenge/a_B-1}}], $(to 8001)}]"
+soon "a challenge goes before the redirect" ' 200$' fetch http://site/.well-known/acme-challenge/a_B-1
+check "which has the other paths" is '^location: https://site/a\?b' fetch -i 'http://site/a?b'
+ctl delete httproute long > /dev/null
+soon "a deleted route is gone" ' 404$' fetch http://long/
+check_same "none of this needed a reload" "$before" "$(haproxy_pid)"
+
+peer() { from_lan python3 "$here/tests/e2e/network/ingress_peer.py" "$1" "$2" shop "$WORK/stop" > "$WORK/$1.log" 2>&1 & JOBS+=($!); await 15 grep ready "$WORK/$1.log"; }
+peer load "$AT"; peer idle "$AT:8080"
+for port in 8002 8001 8002; do
+    route shop "{$(to $port)}"
+    await 15 is "^$port " fetch http://shop/
+done
+kill_actors w1
+route shop "{$(to 8001)}"
+soon "a change arrives after a kill" '^8001 ' fetch http://shop/
+touch "$WORK/stop"
+soon "no request has failed" '^done: .* 0 failures' cat "$WORK/load.log"
+soon "nor that of a connection from before the reloads" '^done: 2 answers, 0 failures' cat "$WORK/idle.log"
+
+policy() { put BackendTLSPolicy pod "targetRefs: [{kind: Service, name: echo, sectionName: c}],
+    validation: {hostname: $1, caCertificateRefs: [{kind: ConfigMap, name: authority}]}"; }
+policy pod; route secure "{$(to 8443)}"
+soon "a policy without its authority fails" ' 500$' fetch http://secure/
+ctl create configmap authority --from-file=ca.crt="$WORK/pod.crt" > /dev/null
+soon "with it the pod gets TLS" '^8443 .* 200$' fetch http://secure/
+check_agreement
+policy other
+soon "but not under another name" ' 503$' fetch http://secure/
+
+ip netns exec "$LAB-w1" python3 -m http.server 8081 -d "$WORK/w1/config" > /dev/null 2>&1 &
+squatter=$!; JOBS+=($!)
+await 15 is ':8081 ' on w1 ss -ltn
+put Gateway taken 'gatewayClassName: troupe, listeners: [{name: a, port: 8081, protocol: HTTP}, {name: b, port: 8082, protocol: HTTP}]'
+route taken "{$(to 8001)}" taken
+soon "a port that a program has delays no other" '^8001 ' fetch http://taken:8082/
+soon "and gives an event" 'node w1 does not serve port 8081' ctl get events
+await 15 test -e "$WORK/w1/run/ingress-port-taken"
+kill "$squatter"; rm "$WORK/w1/run/ingress-port-taken"
+soon "it is served when the program has gone and the wait is ended" '^8001 ' fetch http://taken:8081/
+
+# ---- with a range ---------------------------------------------------------------------------------------
+address_of() { ctl get gateway "$1" -o jsonpath='{.status.addresses[*].value}'; }
+holder() { local h; for h in m1 w1; do on $h ip -o address | grep " $AT/" > /dev/null && echo -n "$h"; done; }
+configure "loadBalancer=$NET.200-$NET.210"
+put HTTPRoute other "parentRefs: [{name: second}], rules: [{$(to 8002)}]"
+for name in web second; do soon "Gateway $name gets an address" "^$NET.2[01][0-9]$" address_of $name; done
+AT=$(address_of second)
+WAIT=2 soon "each address has the routes of its Gateway" '^8002 ' fetch http://shop/
+WAIT=2 check "and only its ports" is ' 000$' fetch http://shop:8080/
+AT=$(address_of web)
+WAIT=2 soon "also the first one" '^8001 ' fetch https://shop/
+check "but no Ingress" is ' 404$' fetch http://old/
+AT=$IP check "which stays on the nodes" is '^8002 .* 200$' fetch https://old/
+AT=$IP soon "where the Gateways are not" ' 404$' fetch http://shop/
+first=$(holder) second=$([ "$first" = m1 ] && echo w1 || echo m1)
+ctl label node "$first" node.kubernetes.io/exclude-from-external-load-balancers= > /dev/null
+soon "the address moves" "^$second$" holder
+WAIT=2 soon "and is served there" '^8001 ' fetch http://shop/
+check_agreement
+
+# ---- the end ----------------------------------------------------------------------------------------------
+put Gateway second 'gatewayClassName: other, listeners: [{name: http, port: 80, protocol: HTTP}]'
+soon "a Gateway that changes its class loses its Service" NotFound ctl get service second-troupe
+soon "and its routes their status" '^\[\]$' ctl get httproute other -o jsonpath='{.status.parents}'
+ctl delete ingress old > /dev/null
+gateway_api_definitions | ctl delete -f - > /dev/null
+soon "without the definitions HAProxy ends" '^0$' on w1 pgrep -cx haproxy
+soon "and the ConfigMap is gone" NotFound ctl get -n kube-system configmap troupe-gateway-api

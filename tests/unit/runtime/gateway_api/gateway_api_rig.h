@@ -1,0 +1,88 @@
+// gateway_api_rig - makes the plan of the Gateway API from manifests, for unit tests.
+//
+// The cluster has the Services web and db in each namespace, each with the ports 80 and 81. Each
+// namespace has the label team=NAME. The Secret and the ConfigMap "good" are usable.
+#pragma once
+#include "runtime/api/codec/codec.h"
+#include "runtime/api/custom.h"
+#include "runtime/gateway_api/gateway_api_plan.h"
+#include "tests/support/build.h"
+#include <criterion/criterion.h>
+
+// Objects are the older the earlier they stand. A Gateway "d/g" with a port 80 has its Service.
+#define GATEWAY_API_OBJECT(kind, ns, name, rest) \
+    "---\n{kind: " kind ", ns: '" ns "', name: " name ", " rest "}\n"
+#define CLASS \
+    GATEWAY_API_OBJECT("GatewayClass", "", "troupe", "spec: {controllerName: troupe.io/gateway}")
+#define GATEWAY(name, listeners, more)       \
+    GATEWAY_API_OBJECT("Gateway", "d", name, \
+                       "spec: {gatewayClassName: troupe, listeners: [" listeners "], " more "}")
+#define LISTENER(name, more) "{name: " name ", port: 80, protocol: HTTP, " more "},"
+#define ROUTE(ns, name, spec)                 \
+    GATEWAY_API_OBJECT("HTTPRoute", ns, name, \
+                       "spec: {parentRefs: [{namespace: d, name: g}], " spec "}")
+#define TO(port) "backendRefs: [{name: web, port: " #port "}]"
+
+static const Core__Service *rig_find_service(void *arena, const char *key) {
+    const char *name = strchr(key, '/') + 1;
+    if (streq(key, "d/g-troupe"))
+        return build(
+            arena, &core__service__descriptor,
+            "metadata.ownerReferences[0].uid=g; metadata.ownerReferences[0].controller=true;"
+            "metadata.labels[service.kubernetes.io/service-proxy-name]=troupe-gateway;"
+            "spec.type=LoadBalancer; spec.loadBalancerClass=troupe.io/load-balancer;"
+            "spec.ports[0].port=80; spec.ports[1].port=443;"
+            "status.loadBalancer.ingress[0].ip=10.0.0.1; status.conditions[0].status=True;"
+            "status.conditions[0].type=troupe.io/LoadBalancer;"
+            "status.conditions[0].reason=NodeAddresses;"
+            "status.conditions[0].message=serves 80/TCP 443/TCP");
+    if (!streq(name, "web") && !streq(name, "db")) return NULL;
+    return build(arena, &core__service__descriptor,
+                 arena_printf(arena,
+                              "metadata.namespace=%.*s; metadata.name=%s; spec.ports[0].port=80;"
+                              "spec.ports[1].port=81; spec.ports[1].name=secure",
+                              (int)(name - 1 - key), key, name));
+}
+
+static const ProtobufCMessage *rig_find_namespace(void *arena, const char *name) {
+    return build(arena, &core__namespace__descriptor,
+                 arena_printf(arena, "metadata.labels[team]=%s", name));
+}
+
+static const char *rig_secret_problem(void *arg, const char *key) {
+    return has_suffix(key, "/good") ? NULL : "broken";
+}
+
+static const char *rig_find_bundle(void *arg, const char *key) {
+    return has_suffix(key, "/good") ? "PEM" : NULL;
+}
+
+static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {
+    nodes_t all;
+    why_t why;
+    cr_assert_eq(node_parse_yaml(arena, yaml, strlen(yaml), SIZE_MAX, SIZE_MAX, &all, &why), ERR_OK,
+                 "%s", why.text);
+    gateway_api_view_t view = {.is_on = true,
+                               .find_service = rig_find_service,
+                               .find_namespace = rig_find_namespace,
+                               .secret_problem = rig_secret_problem,
+                               .find_bundle = rig_find_bundle,
+                               .arg = arena};
+    for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
+        const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, all.len + 1);
+        view.lists[k].at = at;
+        for (size_t i = 0; i < all.len; i++) {
+            if (!streq(node_get_str(all.at[i], "kind"), gateway_api_names[k].name)) continue;
+            ProtobufCMessage *object = msg_new(arena, &custom__object__descriptor);
+            Meta__ObjectMeta *meta = object_meta(arena, object);
+            meta->namespace_ = node_get_str(all.at[i], "ns");
+            meta->uid = meta->name = node_get_str(all.at[i], "name");
+            meta->generation = 7;
+            meta->creationtimestamp = msg_new(arena, &meta__time__descriptor);
+            meta->creationtimestamp->seconds = (int64_t)i + 1;
+            custom_set_content(arena, object, all.at[i]);
+            at[view.lists[k].len++] = object;
+        }
+    }
+    return gateway_api_plan(arena, &view);
+}

@@ -1,0 +1,204 @@
+// From Gateways and routes to the table, and to the reasons why something is not served.
+#include "tests/support/leaks.h"
+#include "tests/unit/runtime/gateway_api/gateway_api_rig.h"
+
+#define WEB  CLASS GATEWAY("g", LISTENER("a", ""), "")
+#define OPEN CLASS GATEWAY("g", LISTENER("a", "allowedRoutes: {namespaces: {from: All}}"), "")
+
+static void add_fault(text_t *out, const char *name, const char *what, gateway_api_fault_t fault) {
+    if (fault.reason) text_addf(out, "%s %s%s\n", name, what, fault.reason);
+}
+
+static void add_result(text_t *out, const gateway_api_result_t *one) {
+    for (const gateway_api_link_t *link = one->links; link; link = link->next)
+        add_fault(out, one->object.name, "", link->refusal);
+    add_fault(out, one->object.name, "", one->refusal);
+    add_fault(out, one->object.name, "unresolved ", one->unresolved);
+    add_fault(out, one->object.name, "partly ", one->partial);
+}
+
+// Prints the faults, and the rows of routes with the name of their listener in place of its id.
+static void expect_plan(const char *yaml, const char *wanted) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan(&arena, yaml);
+    text_t out = {.arena = &arena};
+    for (size_t i = 0; i < plan.parents.len; i++) {
+        const gateway_api_parent_t *parent = plan.parents.at[i];
+        add_fault(&out, parent->object.name, "", parent->refusal);
+        for (size_t k = 0; k < parent->listeners_len; k++) {
+            add_fault(&out, parent->listeners[k].name, "", parent->listeners[k].refusal);
+            add_fault(&out, parent->listeners[k].name, "unresolved ",
+                      parent->listeners[k].unresolved);
+        }
+    }
+    for (size_t i = 0; i < plan.policies.len; i++) add_result(&out, &plan.policies.at[i]->result);
+    for (size_t i = 0; i < plan.routes.len; i++) add_result(&out, &plan.routes.at[i]);
+    for (size_t k = 0; k < plan.listeners.len; k++)
+        for (size_t i = 0; i < plan.rows.len; i++) {
+            const gateway_api_listener_t *l = plan.listeners.at[k];
+            if (has_prefix(plan.rows.at[i].key, l->id))
+                text_addf(&out, "%s%s %s\n", l->name, plan.rows.at[i].key + strlen(l->id),
+                          plan.rows.at[i].value);
+        }
+    cr_expect_str_eq(text_str(&out), wanted, "got:\n%.2000s", text_str(&out));
+}
+
+Test(gateway_api_plan, more_conditions_go_first_and_then_the_older_route)
+{
+    expect_plan(WEB ROUTE("d", "z", "rules: [{" TO(80) "}]") ROUTE(
+                    "d", "r",
+                    "rules: [{" TO(
+                        81) ", matches: [{}, {queryParams: [{name: q, value: a}]},"
+                            "{headers: [{name: A, value: b}, {name: a, value: c}]}, {method: PUT},"
+                            "{path: {type: Exact, value: /a/}}, {path: {value: //a/}}]}]"),
+                "a|| method,PUT|to,1,d_web_81_http!header,a,b|to,1,d_web_81_http!"
+                "query,q,a|to,1,d_web_81_http!to,1,d_web_80_http\n"
+                "a||/a to,1,d_web_81_http\n"
+                "a||=/a/ to,1,d_web_81_http\n");
+    ASSERT_NO_LEAKS();
+}
+
+Test(gateway_api_plan, a_route_gets_the_hosts_that_it_shares_with_a_listener)
+{
+    expect_plan(CLASS GATEWAY("g", LISTENER("a", "hostname: '*.b.c'"), "")
+                    ROUTE("d", "r", "hostnames: ['*.c', x.y.b.c, b.c], rules: [{" TO(80) "}]")
+                        ROUTE("d", "none", "hostnames: [b.c]")
+                            ROUTE("d", "bad", "hostnames: ['a b']"),
+                "none NoMatchingListenerHostname\nbad UnsupportedValue\n"
+                "a|*.b.c| to,1,d_web_80_http\na|x.y.b.c| to,1,d_web_80_http\n");
+}
+
+Test(gateway_api_plan, a_listener_admits_only_its_namespaces)
+{
+    expect_plan(WEB ROUTE("e", "r", ""), "r NotAllowedByListeners\n");
+    expect_plan(CLASS GATEWAY("g",
+                              LISTENER("a", "allowedRoutes: {namespaces: {from: Selector, "
+                                            "selector: {matchLabels: {team: e}}}}"),
+                              "") ROUTE("d", "r", "") ROUTE("e", "s", "rules: [{" TO(80) "}]"),
+                "r NotAllowedByListeners\na|| to,1,e_web_80_http\n");
+}
+
+#define GRANT(from, to)                                                              \
+    GATEWAY_API_OBJECT(                                                              \
+        "ReferenceGrant", "e", "grant",                                              \
+        "spec: {from: [{group: gateway.networking.k8s.io, namespace: d, kind: " from \
+        "}], to: [{" to "}]}")
+#define ACROSS                                                                                 \
+    ROUTE("d", "r",                                                                            \
+          "rules: [{backendRefs: [{namespace: e, name: web, port: 80, weight: 3}, {name: db, " \
+          "port: 80}]}]")
+
+Test(gateway_api_plan, a_backend_of_another_namespace_needs_its_grant)
+{
+    static const char refused[] =
+        "r unresolved RefNotPermitted\na|| pick,4|to,3,|to,1,d_db_80_http\n";
+    expect_plan(WEB ACROSS, refused);
+    expect_plan(WEB ACROSS GRANT("TLSRoute", "kind: Service"), refused);
+    expect_plan(WEB ACROSS GRANT("HTTPRoute", "kind: Secret"), refused);
+    expect_plan(WEB ACROSS GRANT("HTTPRoute", "kind: Service, name: db"), refused);
+    expect_plan(WEB ACROSS GRANT("HTTPRoute", "kind: Service, name: web"),
+                "a|| pick,4|to,3,e_web_80_http|to,1,d_db_80_http\n");
+    ASSERT_NO_LEAKS();
+}
+
+#define SECURE(reference)                                                                    \
+    CLASS GATEWAY("g",                                                                       \
+                  "{name: a, port: 443, protocol: HTTPS, tls: {certificateRefs: [" reference \
+                  "]}}",                                                                     \
+                  "") ROUTE("d", "r", "")
+
+Test(gateway_api_plan, a_listener_without_its_certificate_serves_no_route)
+{
+    expect_plan(SECURE("{name: good}"), "a|| fail\n");
+    expect_plan(SECURE("{name: good}, {name: bad}"), "a unresolved InvalidCertificateRef\n");
+    expect_plan(SECURE("{namespace: e, name: good}"), "a unresolved RefNotPermitted\n");
+    expect_plan(SECURE("{namespace: e, name: good}") GRANT("Gateway", "kind: Secret"),
+                "a|| fail\n");
+}
+
+#define RULE(text) WEB ROUTE("d", "r", "rules: [{" TO(80) ", " text "}]")
+#define SET(name, value)                                                                 \
+    "filters: [{type: RequestHeaderModifier, requestHeaderModifier: {set: [{name: " name \
+    ", value: " value "}]}}]"
+
+Test(gateway_api_plan, what_is_not_supported_fails_closed)
+{
+    static const char *const rules[] = {
+        RULE("filters: [{type: ExtensionRef}]"),
+        RULE("filters: [{type: RequestMirror}]"),
+        RULE("filters: {type: CORS}"),
+        RULE("retry: {}"),
+        RULE("timeouts: {request: soon}"),
+        RULE(SET("Content-Length", "'1'")),
+        RULE(SET("a", "\"b\\r\\nc: d\"")),
+        RULE(SET("'a b'", "c")),
+        RULE("filters: [{type: RequestRedirect, requestRedirect: {hostname: 'a|b'}}]"),
+        RULE("filters: [{type: Other}], matches: [{path: {type: RegularExpression, value: /a.*}}]"),
+        WEB ROUTE("d", "r",
+                  "rules: [{backendRefs: [{name: web, port: 80, filters: [{type: A}]}]}]"),
+    };
+    for (size_t i = 0; i < LENGTH_OF(rules); i++)
+        expect_plan(rules[i], "r UnsupportedValue\na|| fail\n");
+    expect_plan(
+        RULE("matches: [{path: {type: RegularExpression, value: /a.*}}, {path: {value: /b}}]"),
+        "r partly UnsupportedValue\na||/b to,1,d_web_80_http\n");
+    expect_plan(CLASS GATEWAY("g", LISTENER("a", ""), "tls: {frontend: {}}") ROUTE("d", "r", ""),
+                "g Invalid\nr NoMatchingParent\n");
+    ASSERT_NO_LEAKS();
+}
+
+Test(gateway_api_plan, text_of_users_is_encoded)
+{
+    expect_plan(RULE("matches: [{path: {value: '/ ;&|'}}], " SET("'a|'", "'%[src] ,!&;#\\'")),
+                "a||/%20%3B%26%7C set,a%7C,%25%5Bsrc%5D%20%2C%21%26%3B%23%5C|to,1,d_web_80_http\n");
+}
+
+Test(gateway_api_plan, gateways_share_the_ports_of_the_nodes)
+{
+    expect_plan(WEB GATEWAY("h",
+                            LISTENER("same", "") LISTENER(
+                                "other", "hostname: x") "{name: ssh, port: 22, protocol: TCP}, "
+                                                        "{name: plain, port: 443, protocol: HTTP},"
+                                                        "{name: udp, port: 99, protocol: UDP}, "
+                                                        "{name: one, port: 90, protocol: TCP},"
+                                                        "{name: two, port: 90, protocol: HTTP}",
+                            ""),
+                "same HostnameConflict\nssh PortUnavailable\nplain PortUnavailable\n"
+                "udp UnsupportedProtocol\none ProtocolConflict\ntwo ProtocolConflict\n");
+    // The load balancer has not given this port to the Gateway.
+    expect_plan(CLASS GATEWAY("g", "{name: a, port: 81, protocol: HTTP}", "") ROUTE("d", "r", ""),
+                "");
+}
+
+#define POLICY(name, section, validation)                                              \
+    GATEWAY_API_OBJECT("BackendTLSPolicy", "d", name,                                  \
+                       "spec: {targetRefs: [{kind: Service, name: web, " section "}]," \
+                       "validation: {hostname: a, " validation "}}")
+#define AUTHORITY(name) "caCertificateRefs: [{kind: ConfigMap, name: " name "}]"
+
+Test(gateway_api_plan, a_policy_that_is_not_usable_closes_its_backend)
+{
+    expect_plan(RULE("") POLICY("p", "", AUTHORITY("bad")) POLICY("q", "", AUTHORITY("good")),
+                "p NoValidCACertificate\np unresolved InvalidCACertificateRef\nq Conflicted\n"
+                "a|| to,1,\n");
+    expect_plan(RULE("") POLICY("p", "", AUTHORITY("good") ", subjectAltNames: [{}]"),
+                "p Invalid\na|| to,1,\n");
+    expect_plan(RULE("") POLICY("p", "sectionName: secure", AUTHORITY("bad")),
+                "p NoValidCACertificate\np unresolved InvalidCACertificateRef\n"
+                "a|| to,1,d_web_80_http\n");
+}
+
+Test(gateway_api_plan, the_namespace_that_exceeds_its_share_pays)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t hosts = {.arena = &arena}, paths = {.arena = &arena};
+    for (int i = 0; i < 250; i++) {
+        text_addf(&hosts, "h%d,", i);
+        text_addf(&paths, "{path: {value: /%d}},", i);
+    }
+    expect_plan(arena_printf(&arena,
+                             OPEN ROUTE("e", "large", "hostnames: [%s], rules: [{matches: [%s]}]")
+                                 ROUTE("d", "small", ""),
+                             hosts.at, paths.at),
+                "large ShareExceeded\na|| fail\n");
+}
