@@ -1,4 +1,5 @@
 #include "actors/proxy/balancer_node.h"
+#include "actors/proxy/ingress/haproxy_process.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
@@ -205,17 +206,21 @@ const char *const *balancer_node_begin_rules(balancer_node_t *self, arena_t *are
 }
 
 const proxy_listener_t *balancer_node_listeners(arena_t *arena, records_t services,
-                                                size_t *ret_len) {
+                                                const char *run_dir, size_t *ret_len) {
     VEC(proxy_listener_t) all = {0};
+    const char *bound = NULL;
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
         if (!load_balancer_is_of_gateway(service) || !*load_balancer_announcer(service)) continue;
+        if (!bound)
+            bound = haproxy_process_noted_ports(arena,
+                                                arena_printf(arena, "%s/" INGRESS_FOLDER, run_dir));
         const Core__LoadBalancerStatus *status = service->status->loadbalancer;
         for (size_t k = 0; status && k < status->n_ingress && k < SERVICE_ADDRESSES_MAX; k++)
             for (size_t n = 0; n < service->spec->n_ports && n < GATEWAY_API_PORTS_MAX; n++) {
                 proxy_listener_t one = {.ip = ip_print(arena, ip_parse(status->ingress[k]->ip)),
                                         .port = service->spec->ports[n]->port};
-                if (!gateway_api_is_reserved_port(one.port)) vec_push(&all, one);
+                if (strstr(bound, arena_printf(arena, " %d ", one.port))) vec_push(&all, one);
             }
     }
     const proxy_listener_t *copy =

@@ -60,6 +60,6 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
 const char *const *balancer_node_begin_rules(balancer_node_t *self, arena_t *arena,
                                              records_t services, size_t *ret_len);
 bool balancer_node_end_rules(balancer_node_t *self);
-// Returns the ports of Gateways that must be open at announced addresses.
+// Returns the ports of Gateways that HAProxy has. They are open at announced addresses.
 const proxy_listener_t *balancer_node_listeners(arena_t *arena, records_t services,
-                                                size_t *ret_len);
+                                                const char *run_dir, size_t *ret_len);

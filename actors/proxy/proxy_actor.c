@@ -380,7 +380,8 @@ static void write_iptables(actor_t *me, proxy_t *self) {
         views[i].announced_ips_len = announced_len;
         views[i].ingress_ip = ip_print(arena, self->held.settings.ingress.address);
         views[i].listeners = balancer_node_listeners(
-            arena, informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY), &views[i].listeners_len);
+            arena, informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY), self->args->run_dir,
+            &views[i].listeners_len);
         iptables_sync_write(&self->iptables[i], me, &views[i]);
     }
     flow_sweep_prepare(&self->flows, views, len);
@@ -568,6 +569,9 @@ static void on_finding(actor_t *me, const message_t *msg, const void *body) {
     blob_t **finding = &self->findings[has_prefix(msg->from, "ingress/")];
     blob_unref(finding);
     if (*((const Node__HostFinding *)body)->name) *finding = blob_ref(msg->body);
+    // HAProxy may have other ports now.
+    self->rules_dirty |= self->services &&
+        load_balancer_has_gateway(informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY));
 }
 
 static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {

@@ -34,9 +34,10 @@ const char *gateway_api_published(const Core__ConfigMap *map, const char *prefix
 }
 
 bool gateway_api_is_reserved_port(int64_t port) {
-    enum { NODE_PORT_FIRST = 30000, NODE_PORT_LAST = 32767 };
-    static const int reserved[] = {22, 53, 6440, 6441, 6443, 10250};
+    static const int reserved[][2] = {{22, 22},       {53, 53},       {6440, 6441},
+                                      {6443, 6443},   {6453, 6453},   {10249, 10250},
+                                      {10256, 10256}, {23000, 23999}, {30000, 32767}};
     for (size_t i = 0; i < LENGTH_OF(reserved); i++)
-        if (port == reserved[i]) return true;
-    return port < 1 || port > UINT16_MAX || (port >= NODE_PORT_FIRST && port <= NODE_PORT_LAST);
+        if (port >= reserved[i][0] && port <= reserved[i][1]) return true;
+    return port < 1 || port > UINT16_MAX;
 }

@@ -1,6 +1,7 @@
 // gateway_api_listeners - decides which Gateways, ListenerSets and listeners are served, and where.
 #include "runtime/api/check.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/client/load_balancer.h"
 #include "runtime/format/ip.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
@@ -159,6 +160,22 @@ static void check_conflict(gateway_api_planner_t *p, gateway_api_listener_t *l,
                            "loadBalancer=RANGE`");
 }
 
+// The most specific listener gets a request, so it would take hosts from a wider one.
+static void check_wider(gateway_api_planner_t *p, gateway_api_listener_t *l, const map_t *claims,
+                        const char *port) {
+    for (const char *rest = l->host; *rest;) {
+        rest = strchrnul(rest + 1, '.');
+        const gateway_api_listener_t *other =
+            map_get(claims, arena_printf(&p->scratch, "%s|%s%s", port, *rest ? "*" : "", rest));
+        const gateway_api_object_t *owner = other ? &other->parent->gateway->object : NULL;
+        if (owner && !streq(owner->ns, l->parent->gateway->object.ns))
+            gateway_api_fail(p, &l->refusal, "HostnameConflict",
+                             "listener %.253s of Gateway %s/%s includes this hostname; give each "
+                             "Gateway an address with `troupe config set loadBalancer=RANGE`",
+                             other->name, owner->ns, owner->name);
+    }
+}
+
 // Listeners of one Gateway have no precedence over each other. Otherwise the earlier one wins.
 static void claim_ports(gateway_api_planner_t *p, gateway_api_parent_t *parent, map_t *claims) {
     for (size_t i = 0; i < parent->listeners_len; i++) {
@@ -172,6 +189,7 @@ static void claim_ports(gateway_api_planner_t *p, gateway_api_parent_t *parent, 
         const char *host = arena_printf(&p->scratch, "%s|%s", port, l->host);
         check_conflict(p, l, map_get(claims, port));
         check_conflict(p, l, map_get(claims, host));
+        check_wider(p, l, claims, port);
         const char *own =
             arena_printf(&p->scratch, "%s/%s:%d", gateway->ns, gateway->name, l->port);
         if (!map_get(claims, own) && parent->gateway->ports_len == GATEWAY_API_PORTS_MAX)
@@ -240,6 +258,11 @@ static void find_service(gateway_api_planner_t *p, gateway_api_parent_t *gateway
     if (owner && streq(or_empty(owner->uid), or_empty(object_meta_read(object->message)->uid)))
         gateway->service = service;
     gateway->is_name_taken = service && !gateway->service;
+    if (gateway->service && service_ranges_of(&p->scratch, service).len)
+        gateway_api_fail(p, &gateway->unassigned, "Invalid",
+                         "Troupe cannot limit the clients of a Gateway; remove the source ranges "
+                         "of Service %s",
+                         key);
     const Meta__Condition *state = gateway->service ? load_balancer_condition(service) : NULL;
     const char *wanted = gateway->wanted_address;
     bool has_address = false;
@@ -274,7 +297,9 @@ static void open_site(gateway_api_planner_t *p, gateway_api_listener_t *l, const
 // A listener is served only at a port that the load balancer has given to its Gateway.
 static void open_listener(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {
     const Core__Service *service = l->parent->gateway->service;
-    if (!service || !load_balancer_is_of_gateway(service)) return;
+    if (!service || !load_balancer_is_of_gateway(service) ||
+        service_ranges_of(&p->scratch, service).len)
+        return;
     if (load_balancer_is_on_nodes(service)) {
         if (!p->view->has_pool &&
             load_balancer_lists_port(service, load_balancer_port_name(&p->scratch, l->port, "")))
@@ -383,14 +408,34 @@ static void divide_shares(gateway_api_planner_t *p) {
             gateway_api_fail_share(p, &p->plan.parents.at[i]->refusal, &items[i]);
 }
 
+// A ListenerSet is never older than its Gateway, and comes after it.
+static int64_t claim_time(const gateway_api_parent_t *parent) {
+    int64_t own = time_wall_ms(object_meta_read(parent->object.message)->creationtimestamp);
+    int64_t of_gateway =
+        time_wall_ms(object_meta_read(parent->gateway->object.message)->creationtimestamp);
+    return own > of_gateway ? own : of_gateway;
+}
+
+// Compares pointers into plan.parents.
+static int claim_order(const void *left, const void *right) {
+    gateway_api_parent_t **a = *(gateway_api_parent_t * *const *)left;
+    gateway_api_parent_t **b = *(gateway_api_parent_t * *const *)right;
+    if (claim_time(*a) != claim_time(*b)) return claim_time(*a) < claim_time(*b) ? -1 : 1;
+    return a < b ? -1 : 1;
+}
+
 void gateway_api_add_listeners(gateway_api_planner_t *p) {
     CLEANUP(map_done) map_t claims = {0}, keys = {0};
     add_classes(p);
     add_parents(p, GATEWAY_API_GATEWAYS);
     add_parents(p, GATEWAY_API_SETS);
     divide_shares(p);
+    gateway_api_parent_t ***by_age =
+        ARENA_ARRAY(&p->scratch, gateway_api_parent_t **, p->plan.parents.len + 1);
+    for (size_t i = 0; i < p->plan.parents.len; i++) by_age[i] = &p->plan.parents.at[i];
+    qsort(by_age, p->plan.parents.len, sizeof *by_age, claim_order);
     for (size_t i = 0; i < p->plan.parents.len; i++) {
-        gateway_api_parent_t *parent = p->plan.parents.at[i];
+        gateway_api_parent_t *parent = *by_age[i];
         if (parent->gateway->refusal.reason)
             gateway_api_fail(p, &parent->refusal, "ParentNotAccepted",
                              "its Gateway is not accepted");

@@ -3,6 +3,7 @@
 #include "runtime/gateway_api/gateway_api_inner.h"
 
 enum { PARENTS_MAX = 32, HOSTS_MAX = 1024, KEY_EXTRA_BYTES = 20 };
+enum { ROW_MAX_BYTES = 64 << 10 }; // HAProxy parses a whole row for each request
 
 enum { COST_ROWS, COST_BYTES, COST_BACKENDS, COSTS };
 static const share_limit_t limits[COSTS] = {
@@ -11,16 +12,17 @@ static const share_limit_t limits[COSTS] = {
     [COST_BACKENDS] = {.what = "backends of routes", .max = 10000},
 };
 
-// A host of a route at a listener.
+// A listener that serves a route.
 typedef struct gateway_api_place {
     const gateway_api_listener_t *listener;
-    const char *host;
     struct gateway_api_place *next;
 } gateway_api_place_t;
 
+// Hosts, listeners and matches are only counted until it is known that their product has room.
 typedef struct {
     gateway_api_place_t *places;
-    size_t places_len, hosts_bytes;
+    const char **hosts;             // NULL ends them; "" stands for none
+    size_t places_len, hosts_bytes; // of all hosts at all places
     gateway_api_rules_t rules;
 } gateway_api_route_t;
 
@@ -30,33 +32,31 @@ static bool covers(const char *pattern, const char *host) {
     return !*pattern || streq(pattern, host) || (*pattern == '*' && has_suffix(host, pattern + 1));
 }
 
+// Returns the narrower of the two hosts, or NULL if they have nothing in common.
+static const char *shared_host(const gateway_api_listener_t *l, const char *host) {
+    if (l->mode == GATEWAY_API_MODE_TCP || covers(host, l->host)) return l->host;
+    return covers(l->host, host) ? host : NULL;
+}
+
 // Returns false if the two have no host in common.
 static bool add_place(gateway_api_planner_t *p, gateway_api_route_t *route,
-                      const gateway_api_listener_t *l, const char *host) {
-    if (!covers(l->host, host) && !covers(host, l->host)) return false;
-    if (!l->is_open || l->lacks_certificate) return true;
-    if (covers(host, l->host)) host = l->host;
-    route->hosts_bytes += strlen(host);
-    if (++route->places_len > limits[COST_ROWS].max) return true; // no share has room for it
-    gateway_api_place_t place = {.listener = l,
-                                 .host = arena_strdup(p->arena, host),
-                                 .next = route->places};
+                      const gateway_api_listener_t *l) {
+    size_t len = 0, bytes = 0;
+    for (const char **one = route->hosts; *one; one++) {
+        const char *host = shared_host(l, *one);
+        len += !!host;
+        bytes += strlen(or_empty(host));
+    }
+    if (!len || !l->is_open || l->lacks_certificate) return len;
+    route->places_len += len;
+    route->hosts_bytes += bytes;
+    const gateway_api_place_t place = {.listener = l, .next = route->places};
     route->places = arena_dup(p->arena, &place, sizeof place);
     return true;
 }
 
-static bool add_places(gateway_api_planner_t *p, gateway_api_route_t *route,
-                       const gateway_api_listener_t *l, const node_t *spec) {
-    if (l->mode == GATEWAY_API_MODE_TCP || !gateway_api_first(spec, "hostnames"))
-        return add_place(p, route, l, "");
-    bool has_one = false;
-    GATEWAY_API_EACH(host, spec, "hostnames") has_one |= add_place(p, route, l, host->text);
-    return has_one;
-}
-
 static gateway_api_fault_t attach(gateway_api_planner_t *p, const gateway_api_object_t *object,
-                                  gateway_api_route_t *route, const node_t *spec,
-                                  const node_t *reference) {
+                                  gateway_api_route_t *route, const node_t *reference) {
     static const gateway_api_fault_t outcomes[] = {
         {"NoMatchingParent", "the parent has no accepted listener with this name and port"},
         {"NotAllowedByListeners", "no listener allows this kind of route from this namespace"},
@@ -75,7 +75,7 @@ static gateway_api_fault_t attach(gateway_api_planner_t *p, const gateway_api_ob
             !gateway_api_is_allowed(p, l->allowed, parent->object.ns, object->ns))
             continue;
         if (best < NO_HOST) best = NO_HOST;
-        if (l->last_route != object->message && !add_places(p, route, l, spec)) continue;
+        if (l->last_route != object->message && !add_place(p, route, l)) continue;
         l->routes_len += l->last_route != object->message;
         l->last_route = object->message;
         best = ATTACHED;
@@ -83,12 +83,16 @@ static gateway_api_fault_t attach(gateway_api_planner_t *p, const gateway_api_ob
     return outcomes[best];
 }
 
-static bool has_valid_hosts(const node_t *spec) {
+// Returns NULL if one is not valid.
+static const char **read_hosts(arena_t *arena, const node_t *spec) {
     size_t len = 0;
     GATEWAY_API_EACH(host, spec, "hostnames")
         if (++len > HOSTS_MAX || host->type != NODE_STRING || !gateway_api_is_host(host->text))
-            return false;
-    return true;
+            return NULL;
+    const char **hosts = ARENA_ARRAY(arena, const char *, len + 2), **next = hosts;
+    *hosts = "";
+    GATEWAY_API_EACH(host, spec, "hostnames") *next++ = arena_strdup(arena, host->text);
+    return hosts;
 }
 
 static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
@@ -97,7 +101,7 @@ static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
     SUSPECT_MARK(suspect_of("ingress", &kind, result->object.message));
     if (suspect_leave_out(suspect_mark.suspect)) return;
     const node_t *spec = gateway_api_spec(&p->scratch, &result->object);
-    bool is_valid = has_valid_hosts(spec);
+    route->hosts = read_hosts(p->arena, spec);
     gateway_api_link_t **end = &result->links;
     size_t len = 0;
     GATEWAY_API_EACH(reference, spec, "parentRefs") {
@@ -109,8 +113,8 @@ static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
         gateway_api_link_t *link = *end = ARENA_NEW(p->arena, gateway_api_link_t);
         link->reference = arena_strdup(p->arena, json.at);
         link->gateway = parent->gateway;
-        if (is_valid)
-            link->refusal = attach(p, &result->object, route, spec, reference);
+        if (route->hosts)
+            link->refusal = attach(p, &result->object, route, reference);
         else
             gateway_api_fail(p, &link->refusal, "UnsupportedValue", "a hostname is not valid");
         end = &link->next;
@@ -150,17 +154,45 @@ static int candidate_order(const void *left, const void *right) {
     return a->order < b->order ? -1 : 1;
 }
 
-static void add_candidates(gateway_api_planner_t *p, const gateway_api_route_t *route,
-                           gateway_api_candidates_t *all, map_t *backends) {
+static void add_matches(gateway_api_planner_t *p, const gateway_api_route_t *route,
+                        const gateway_api_listener_t *l, const char *host,
+                        gateway_api_candidates_t *all) {
+    for (const gateway_api_match_t *m = route->rules.matches; host && m; m = m->next) {
+        const gateway_api_candidate_t one = {.key = arena_printf(p->arena, "%s|%s|%s", l->id, host,
+                                                                 m->path),
+                                             .match = m,
+                                             .order = all->len};
+        vec_push(all, one);
+    }
+}
+
+static size_t *row_bytes(gateway_api_planner_t *p, map_t *sizes, const char *key) {
+    size_t *bytes = map_get(sizes, key);
+    if (!bytes) map_put(sizes, key, bytes = ARENA_NEW(&p->scratch, size_t));
+    return bytes;
+}
+
+// Returns false, and adds nothing, if a row would grow too long.
+static bool add_candidates(gateway_api_planner_t *p, const gateway_api_route_t *route,
+                           gateway_api_candidates_t *all, map_t *sizes) {
+    const size_t first = all->len;
+    bool fits = true;
     for (const gateway_api_place_t *place = route->places; place; place = place->next)
-        for (const gateway_api_match_t *m = route->rules.matches; m; m = m->next) {
-            const gateway_api_candidate_t one = {.key = arena_printf(p->arena, "%s|%s|%s",
-                                                                     place->listener->id,
-                                                                     place->host, m->path),
-                                                 .match = m,
-                                                 .order = all->len};
-            vec_push(all, one);
-        }
+        for (const char **host = route->hosts; *host; host++)
+            add_matches(p, route, place->listener, shared_host(place->listener, *host), all);
+    for (size_t i = first; i < all->len; i++) {
+        size_t *bytes = row_bytes(p, sizes, all->at[i].key);
+        *bytes += strlen(all->at[i].match->steps) + 1;
+        fits &= *bytes <= ROW_MAX_BYTES;
+    }
+    for (; !fits && all->len > first; all->len--) {
+        const gateway_api_candidate_t *last = &all->at[all->len - 1];
+        *row_bytes(p, sizes, last->key) -= strlen(last->match->steps) + 1;
+    }
+    return fits;
+}
+
+static void use_backends(const gateway_api_route_t *route, map_t *backends) {
     for (const gateway_api_use_t *use = route->rules.uses; use && route->places; use = use->next)
         map_put(backends, use->backend->name, (void *)use->backend);
 }
@@ -202,12 +234,16 @@ void gateway_api_add_routes(gateway_api_planner_t *p) {
     }
     shares_divide(items, len, limits, COSTS);
     gateway_api_candidates_t candidates = {0};
-    CLEANUP(map_done) map_t backends = {.borrows_keys = true};
+    CLEANUP(map_done) map_t backends = {.borrows_keys = true}, sizes = {.borrows_keys = true};
     for (size_t i = 0; i < len; i++)
         if (items[i].exceeded)
             gateway_api_fail_share(p, &p->plan.routes.at[i].refusal, &items[i]);
+        else if (add_candidates(p, &routes[i], &candidates, &sizes))
+            use_backends(&routes[i], &backends);
         else
-            add_candidates(p, &routes[i], &candidates, &backends);
+            gateway_api_fail(p, &p->plan.routes.at[i].refusal, "TooManyRules",
+                             "the rules for one hostname and path may have at most %d KiB",
+                             ROW_MAX_BYTES >> 10);
     add_rows(p, &candidates);
     add_backends(p, &backends);
     vec_done(&candidates);

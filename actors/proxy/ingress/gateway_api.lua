@@ -3,7 +3,7 @@
 -- It is the same on all nodes. All that users have written is data in the table
 -- (runtime/gateway_api/gateway_api_plan.h), which changes without a reload.
 local rows = Map.new(TABLE, Map._str)
-local LABELS_MAX, SEGMENTS_MAX = 10, 32
+local LABELS_MAX, SEGMENTS_MAX, REQUEST_MAX_BYTES = 10, 32, 256 << 10
 
 -- A long value ends with the key of its rest.
 local function get(key)
@@ -33,9 +33,12 @@ local function hosts_of(name)
   return hosts
 end
 
+-- The node's programs trust what they find on loopback, so only the ports of the web are served there.
 local function find_site(address, port)
   local site = address .. ':' .. port
-  if not get(site) then site = '*:' .. port end
+  local is_private = (address == '::1' or address:find('^127%.')) and
+    tonumber(port) ~= 80 and tonumber(port) ~= 443
+  if not is_private and not get(site) then site = '*:' .. port end
   return site, get(site)
 end
 
@@ -65,6 +68,13 @@ local function choose_stream(id, hosts)
   end
 end
 
+-- No listener takes a host of an Ingress. One of HTTPS may lend it a certificate.
+local function is_of_ingress(hosts, mode)
+  local wildcard = hosts[2] or ''
+  return (get('named|' .. hosts[1]) or get('named|' .. wildcard)) and
+    (mode ~= 'https' or get('ingress|' .. wildcard))
+end
+
 -- Returns nil while it needs the name from the TLS handshake.
 local function choose_connection(txn, has_hello)
   local port = txn.f:dst_port()
@@ -74,6 +84,7 @@ local function choose_connection(txn, has_hello)
   if kind == 'tls' and not has_hello then return end
   local hosts = hosts_of(has_hello and (txn.f:req_ssl_sni() or ''):lower() or '')
   local id, mode = find_listener(site, hosts, site == '*:443')
+  if site == '*:443' and is_of_ingress(hosts, mode) then return other end
   if mode == 'https' or mode == 'terminate' then return id end
   return (mode == 'passthrough' or mode == 'tcp') and choose_stream(id, hosts) or other
 end
@@ -206,6 +217,8 @@ end
 local function try(r, key)
   local rules = get(key)
   if not rules then return false end
+  r.bytes = (r.bytes or 0) + #rules
+  assert(r.bytes <= REQUEST_MAX_BYTES, 'too many rules for one request')
   for rule in rules:gmatch('[^!]+') do
     if perform(r, rule) then return true end
   end

@@ -492,7 +492,7 @@ static void add_routing(text_t *out, const haproxy_host_t *host, const ingress_p
              "  option http-server-close\n"
              "  http-request set-header X-Troupe-Port-80 1 if { var(req.scheme) -m str http }\n"
              "  server next unix@/next.sock\n");
-    if (!plan->gateways) return;
+    if (!plan->gateways) return text_add(out, "  http-request del-header X-Troupe-Place\n");
     text_add(out, "  http-request set-header X-Troupe-Place %[var(req.place)]\n");
     add_streams(out, host, plan);
 }

@@ -121,14 +121,29 @@ static char *mark_path(const char *folder) {
     return str_printf("%.*s/" PORT_WAIT_FILE, (int)(strrchr(folder, '/') - folder), folder);
 }
 
-bool haproxy_process_are_ports_marked(const char *folder) {
-    char *mark CLEANUP(free_charp) = mark_path(folder);
-    return !access(mark, F_OK);
+// An empty mark is for all ports. Any other one leaves out 80 and 443.
+bool haproxy_process_are_ports_marked(const char *folder, bool is_web) {
+    char *mark CLEANUP(free_charp) = mark_path(folder), start[2] = "";
+    return !access(mark, F_OK) && !(is_web && fs_read_start(mark, start, sizeof start) && *start);
 }
 
-void haproxy_process_mark_ports(const char *folder) {
+void haproxy_process_mark_ports(const char *folder, bool is_web) {
     char *mark CLEANUP(free_charp) = mark_path(folder);
-    (void)!fs_replace_unsynced(mark, "", 0, 0644, NULL);
+    const char *text = is_web ? "" : "of listeners\n";
+    if (is_web || access(mark, F_OK))
+        (void)!fs_replace_unsynced(mark, text, strlen(text), 0644, NULL);
+}
+
+const char *haproxy_process_noted_ports(arena_t *arena, const char *folder) {
+    text_t noted = {.arena = arena};
+    (void)fs_read(arena_printf(arena, "%s/ports", folder), CONFIG_MAX_BYTES, &noted, NULL);
+    return text_str(&noted);
+}
+
+bool haproxy_process_note_ports(arena_t *arena, const char *folder, const char *text) {
+    return !streq(text, haproxy_process_noted_ports(arena, folder)) &&
+           !fs_replace_unsynced(arena_printf(arena, "%s/ports", folder), text, strlen(text), 0644,
+                                NULL);
 }
 
 void haproxy_process_unmark_ports(const char *folder) {
@@ -176,7 +191,7 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
     }
     const port_wait_view_t view = {.now_ms = now_ms,
                                    .is_taken = taken,
-                                   .is_marked = haproxy_process_are_ports_marked(folder)};
+                                   .is_marked = haproxy_process_are_ports_marked(folder, true)};
     const port_wait_action_t action = port_wait_step(wait, view);
     if (action == PORT_WAIT_START) {
         haproxy_process_unmark_ports(folder);
@@ -187,7 +202,7 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
                        "another program had port 80 or 443, and has %d minutes to start again; to "
                        "end this wait, run `sudo troupe accept ports`",
                        PORT_WAIT_FREE_MS / 60000);
-    if (action == PORT_WAIT_MARK && !has_process(folder)) haproxy_process_mark_ports(folder);
+    if (action == PORT_WAIT_MARK && !has_process(folder)) haproxy_process_mark_ports(folder, true);
     return why_set(why, ERR_CONFLICT,
                    "another program listens on port %d; stop it, or run `troupe config set "
                    "ingress=off`",

@@ -33,9 +33,13 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
 typedef enum { HAPROXY_PORT_FREE, HAPROXY_PORT_OWN, HAPROXY_PORT_TAKEN } haproxy_port_t;
 // `errors` are those of HAProxy's last start.
 haproxy_port_t haproxy_process_find_port(const char *folder, int port, const char *errors);
-bool haproxy_process_are_ports_marked(const char *folder);
-void haproxy_process_mark_ports(const char *folder);
+bool haproxy_process_are_ports_marked(const char *folder, bool is_web); // port 80 or 443
+void haproxy_process_mark_ports(const char *folder, bool is_web);
 void haproxy_process_unmark_ports(const char *folder);
+// The ports that HAProxy has for Gateways, each between spaces. The proxy opens only these at an
+// announced address. They are in a file, because HAProxy outlives both actors.
+const char *haproxy_process_noted_ports(arena_t *arena, const char *folder);
+bool haproxy_process_note_ports(arena_t *arena, const char *folder, const char *text); // true: new
 err_t haproxy_process_make_folder(const char *folder, why_t *why) MUST_USE;
 err_t haproxy_process_write_files(const char *folder, const ingress_plan_t *plan,
                                   const haproxy_files_t *files, why_t *why) MUST_USE;

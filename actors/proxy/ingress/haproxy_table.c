@@ -25,10 +25,17 @@ static void add_row(text_t *out, map_t *parts, const char *key, const char *valu
     text_addf(out, "%s %.*s%s\n", key, (int)len, value, next);
 }
 
-// On port 443 of the nodes, HAProxy must know for which names an Ingress has a certificate.
+static void add_named(text_t *out, map_t *hosts, const char *host) {
+    if (*host && !map_put(hosts, host, hosts)) text_addf(out, "named|%s tls\n", host);
+}
+
+// On port 443 of the nodes, HAProxy must know for which names an Ingress has a certificate or
+// rules.
 const char *haproxy_table_render(arena_t *arena, const ingress_plan_t *plan) {
     text_t out = {.arena = arena};
-    CLEANUP(map_done) map_t parts = {0};
+    CLEANUP(map_done) map_t parts = {0}, hosts = {.borrows_keys = true};
+    for (size_t i = 0; i < plan->routes.len; i++) add_named(&out, &hosts, plan->routes.at[i].host);
+    for (size_t i = 0; i < plan->fences.len; i++) add_named(&out, &hosts, plan->fences.at[i].host);
     for (size_t i = 0; i < plan->certificates.len; i++)
         if (*plan->certificates.at[i].host)
             text_addf(&out, "ingress|%s tls\n", plan->certificates.at[i].host);

@@ -454,7 +454,12 @@ static void settle(actor_t *me) {
     if (!self->config_hash && certificate_files_is_busy(&self->certificates) &&
         actor_now_ms(me) < self->first_start_ms)
         return;
-    if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) sync_haproxy(me, self);
+    if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) {
+        sync_haproxy(me, self);
+        // The proxy reads the ports when it gets a finding.
+        if (listener_ports_note(&self->ports, actor_arena(me), &self->host.closed_ports))
+            self->finding_hash = 0;
+    }
     if (self->haproxy.problem_reason) report_problem(me, self);
     if (self->haproxy.pid && !self->haproxy.failures) tell_finding(me, self, closed_web_port(self));
     if (haproxy_sync_has_servers(&self->haproxy))

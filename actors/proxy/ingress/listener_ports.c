@@ -20,9 +20,9 @@ static bool check(listener_ports_t *self, int port, listener_port_t *state, int6
         .is_taken = found == HAPROXY_PORT_TAKEN || own_ports_find(self->own_ports, NULL, port),
         .is_marked = found != HAPROXY_PORT_OWN &&
                      (state->is_marked || (is_web && !state->wait.is_known)) &&
-                     haproxy_process_are_ports_marked(self->folder)};
+                     haproxy_process_are_ports_marked(self->folder, is_web)};
     port_wait_action_t action = port_wait_step(&state->wait, view);
-    if (action == PORT_WAIT_MARK) haproxy_process_mark_ports(self->folder);
+    if (action == PORT_WAIT_MARK) haproxy_process_mark_ports(self->folder, is_web);
     state->is_open = action == PORT_WAIT_START;
     state->is_marked = !state->is_open && (view.is_marked || action == PORT_WAIT_MARK);
     if (!state->is_open && self->again_ms != PORT_WAIT_TAKEN_MS)
@@ -47,6 +47,14 @@ imap_t listener_ports_update(listener_ports_t *self, const ingress_plan_t *plan,
     listener_ports_done(self);
     self->states = states;
     return closed;
+}
+
+bool listener_ports_note(const listener_ports_t *self, arena_t *arena, const imap_t *closed) {
+    text_t text = {.arena = arena};
+    uint64_t port;
+    for (size_t at = 0; imap_next(&self->states, &at, &port, NULL);)
+        if (!imap_get(closed, port)) text_addf(&text, " %d ", (int)port);
+    return haproxy_process_note_ports(arena, self->folder, text_str(&text));
 }
 
 void listener_ports_doubt(listener_ports_t *self) {

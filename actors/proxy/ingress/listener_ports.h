@@ -16,6 +16,8 @@ typedef struct {
 // last start. *returned*
 imap_t listener_ports_update(listener_ports_t *self, const ingress_plan_t *plan, int64_t now_ms,
                              const char *errors);
+// Notes the other ports for the proxy. Returns true if they have changed.
+bool listener_ports_note(const listener_ports_t *self, arena_t *arena, const imap_t *closed);
 // Makes the next update check all ports again, as after a failed start.
 void listener_ports_doubt(listener_ports_t *self);
 void listener_ports_done(listener_ports_t *self);

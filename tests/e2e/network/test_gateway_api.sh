@@ -75,6 +75,14 @@ soon "and keeps its certificate" CN=ingress subject https://old/
 check "the listener keeps its own" is CN=listener subject https://shop/
 check "the Ingress is not on the other ports" is ' 404$' fetch http://old:8080/
 check "a client cannot choose its port" is ' 404$' fetch -H 'X-Troupe-Place: *:80|' http://old:8080/
+check "loopback has the ports of the web only" is '^000$' on w1 curl -s --noproxy '*' --max-time "$(limit_s 5)" -w '%{http_code}' http://127.0.0.1:9000/
+put Gateway thief 'gatewayClassName: troupe, listeners: [{name: tls, port: 443, protocol: TLS, hostname: bare, tls: {mode: Passthrough}}]'
+put TLSRoute thief "parentRefs: [{name: thief}], hostnames: [bare], rules: [{$(to 8443)}]"
+await 15 is CN=pod subject https://bare/
+apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: bare}, spec: {
+    rules: [{host: bare, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
+soon "an Ingress without a certificate has its host, too" "^8002 .* https:443 200$" fetch https://bare/
+ctl delete ingress/bare gateway/thief tlsroute/thief > /dev/null
 put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}]'
 soon "a second Gateway for the same port says what it needs" 'HostnameConflict .*loadBalancer=RANGE' conditions gateway/second '.listeners[0]'
 check_agreement
@@ -149,6 +157,18 @@ for name in web second; do soon "Gateway $name gets an address" "^$NET.2[01][0-9
 AT=$(address_of second)
 WAIT=2 soon "each address has the routes of its Gateway" '^8002 ' fetch http://shop/
 WAIT=2 check "and only its ports" is ' 000$' fetch http://shop:8080/
+put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}],
+    infrastructure: {annotations: {service.beta.kubernetes.io/load-balancer-source-ranges: 10.9.0.0/16}}'
+soon "source ranges are refused" '^Programmed=False Invalid .*source ranges' conditions gateway/second
+WAIT=2 soon "and let no one in" ' (404|000)$' fetch http://shop/
+for host in m1 w1; do
+    ip netns exec "$LAB-$host" python3 -m http.server 8083 -d "$WORK/$host/config" > /dev/null 2>&1 & JOBS+=($!)
+    await 15 is ':8083 ' on $host ss -ltn
+done
+put Gateway taken 'gatewayClassName: troupe, listeners: [{name: b, port: 8083, protocol: HTTP}, {name: c, port: 8084, protocol: HTTP}]'
+AT=$(address_of taken)
+WAIT=2 soon "a new port is served at the address" '^8001 ' fetch http://taken:8084/
+WAIT=2 check "a program of the node is not" is ' 000$' fetch http://taken:8083/
 AT=$(address_of web)
 WAIT=2 soon "also the first one" '^8001 ' fetch https://shop/
 check "but no Ingress" is ' 404$' fetch http://old/

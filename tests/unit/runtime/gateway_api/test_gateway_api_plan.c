@@ -170,6 +170,39 @@ Test(gateway_api_plan, gateways_share_the_ports_of_the_nodes)
                 "");
 }
 
+#define FOREIGN(name, listeners)             \
+    GATEWAY_API_OBJECT("Gateway", "e", name, \
+                       "spec: {gatewayClassName: troupe, listeners: [" listeners "]}")
+
+Test(gateway_api_plan, a_newer_gateway_of_another_namespace_takes_no_host)
+{
+    expect_plan(WEB FOREIGN("h", LISTENER("x", "hostname: shop")),
+                "h ListenersNotValid\nx HostnameConflict\n");
+    expect_plan(CLASS GATEWAY("g", LISTENER("a", "hostname: '*.c'"), "")
+                    FOREIGN("h", LISTENER("x", "hostname: a.b.c") LISTENER("w", "hostname: '*.b.c'")
+                                     LISTENER("z", "hostname: c") LISTENER("wider", "")),
+                "x HostnameConflict\nw HostnameConflict\n");
+    expect_plan(CLASS GATEWAY("g", LISTENER("a", "hostname: a"),
+                              "allowedListeners: {namespaces: {from: Same}}")
+                    GATEWAY_API_OBJECT("ListenerSet", "d", "s",
+                                       "spec: {parentRef: {name: g}, listeners: [" LISTENER(
+                                           "b", "hostname: b") "]}")
+                        FOREIGN("h", LISTENER("x", "hostname: b")),
+                "h ListenersNotValid\nx HostnameConflict\n");
+}
+
+Test(gateway_api_plan, a_route_that_makes_a_row_too_long_is_refused)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t matches = {.arena = &arena};
+    for (int i = 0; i < 40; i++) text_addf(&matches, "{headers: [{name: a, value: a%02000d}]},", i);
+    expect_plan(arena_printf(&arena,
+                             WEB ROUTE("d", "long", "rules: [{matches: [%s], " TO(81) "}]")
+                                 ROUTE("d", "short", "rules: [{" TO(80) "}]"),
+                             matches.at),
+                "long TooManyRules\na|| to,1,d_web_80_http\n");
+}
+
 #define POLICY(name, section, validation)                                              \
     GATEWAY_API_OBJECT("BackendTLSPolicy", "d", name,                                  \
                        "spec: {targetRefs: [{kind: Service, name: web, " section "}]," \
