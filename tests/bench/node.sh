@@ -103,7 +103,8 @@ print_workloads() { # PODS: in Deployments of four replicas
     for ((left = $1; left > 0; left -= 4)); do
         echo "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web-$((($1 - left) / 4))}, spec: {replicas: $((left < 4 ? left : 4)),
             selector: {matchLabels: {part: p$((($1 - left) / 4))}}, template: {metadata: {labels: {app: web, part: p$((($1 - left) / 4))}},
-            spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: nginx, imagePullPolicy: Never}]}}}}"$'\n---'
+            spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: nginx, imagePullPolicy: Never}]}}}}"
+        echo ---
     done
     echo "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {clusterIP: $SERVICE_IP, selector: {app: web}, ports: [{port: 80}]}}"
 }

@@ -71,6 +71,7 @@ err_t settings_trial_take(arena_t *arena, const topology_t *t, const char **ret_
     *ret_refusal = NULL;
     if (!shared_settings_are_new(&t->vars)) return shared_settings_sync(&t->vars, why);
     CLEANUP(close_fdp) int lock = shared_settings_lock(&t->vars);
+    (void)lock;
     if (!shared_settings_read_change(arena, &t->vars, &former, &wanted))
         return shared_settings_sync(&t->vars, why);
     trial.topology.vars.shared_folder = TRIAL_FOLDER;

@@ -276,6 +276,7 @@ void shared_settings_publish(const topology_t *t, const topology_process_t *proc
     if (!has_role(process, "apiserver") && !has_role(process, "gateway")) return;
     if (fs_is_missing(folder) && !next_in_use(&arena, t, process)->first) return;
     CLEANUP(close_fdp) int lock = shared_settings_lock(&t->vars);
+    (void)lock;
     const node_t *values = next_in_use(&arena, t, process);
     for (const node_t *n = values->first; n; n = n->next)
         text_addf(&hashes, " %s=%.16s", n->key, hash_of(&arena, n));

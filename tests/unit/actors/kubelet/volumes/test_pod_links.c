@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #define AT(path)       arena_printf(&arena, "%s/%s", dir, path)
-#define VOLUME(plugin) "root/pods/u/volumes/kubernetes.io~" plugin
+#define VOLUME(plugin) ("root/pods/u/volumes/kubernetes.io~" plugin)
 
 Test(pod_links, a_link_follows_a_moved_data_folder)
 {
