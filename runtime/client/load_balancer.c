@@ -33,14 +33,22 @@ bool load_balancer_has_gateway(records_t services) {
     return false;
 }
 
+// Gateways share their ports. Tenants can change the label, so a grant holds only for its own kind.
+#define SHARED "each node shares"
+static const char *grant_on_nodes(const Core__Service *service) {
+    const char *message = message_if(service, LOAD_BALANCER_ON_NODES);
+    return message && has_prefix(message, SHARED) == load_balancer_is_of_gateway(service) ? message
+                                                                                          : NULL;
+}
+
 bool load_balancer_is_on_nodes(const Core__Service *service) {
-    return message_if(service, LOAD_BALANCER_ON_NODES);
+    return grant_on_nodes(service);
 }
 
 const char *load_balancer_ports_message(arena_t *arena, const Core__Service *service) {
     enum { LISTED_MAX = 100 }; // a condition's message is limited
     text_t out = {.arena = arena}, rest = {.arena = arena};
-    text_add(&out, "each node serves");
+    text_add(&out, load_balancer_is_of_gateway(service) ? SHARED : "each node serves");
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
         text_addf(i < LISTED_MAX ? &out : &rest, " %s",
@@ -51,14 +59,14 @@ const char *load_balancer_ports_message(arena_t *arena, const Core__Service *ser
 }
 
 bool load_balancer_keeps_ports(arena_t *arena, const Core__Service *service) {
-    const char *message = message_if(service, LOAD_BALANCER_ON_NODES);
+    const char *message = grant_on_nodes(service);
     return message && streq(message, load_balancer_ports_message(arena, service));
 }
 
 bool load_balancer_lists_port(const Core__Service *service, const char *port_name) {
     char word[32];
     snprintf(word, sizeof word, " %s", port_name);
-    return strstr(or_empty(message_if(service, LOAD_BALANCER_ON_NODES)), word);
+    return strstr(or_empty(grant_on_nodes(service)), word);
 }
 
 bool load_balancer_has_web_port(const Core__Service *service) {

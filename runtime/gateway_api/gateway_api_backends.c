@@ -34,14 +34,21 @@ static void add_target(gateway_api_planner_t *p, gateway_api_policy_t *policy,
     last ? (void)(last->next = added) : (void)map_put(&p->targets, key, added);
 }
 
-static const char *read_authorities(gateway_api_planner_t *p, gateway_api_policy_t *policy,
-                                    const node_t *validation) {
+static size_t add_bundle(text_t *pem, const char *bundle) {
+    if (pem && bundle) text_add(pem, bundle);
+    return strlen(or_empty(bundle));
+}
+
+// Returns their bytes, or 0 if they are not usable. `pem` NULL: they are only counted.
+static size_t read_authorities(gateway_api_planner_t *p, gateway_api_policy_t *policy,
+                               text_t *pem) {
     gateway_api_result_t *result = &policy->result;
+    const char *uid = or_empty(object_meta_read(result->object.message)->uid);
     if (!p->view->find_bundle)
-        return gateway_api_published(p->view->published, GATEWAY_API_AUTHORITY,
-                                     or_empty(object_meta_read(result->object.message)->uid));
-    text_t pem = {.arena = p->arena};
-    GATEWAY_API_EACH(one, validation, "caCertificateRefs") {
+        return add_bundle(pem,
+                          gateway_api_published(p->view->published, GATEWAY_API_AUTHORITY, uid));
+    size_t bytes = 0;
+    GATEWAY_API_EACH(one, node_get(policy->spec, "validation"), "caCertificateRefs") {
         const char *key = arena_printf(&p->scratch, "%s/%s", result->object.ns,
                                        gateway_api_text(one, "name", ""));
         const char *bundle = NULL;
@@ -51,12 +58,14 @@ static const char *read_authorities(gateway_api_planner_t *p, gateway_api_policy
         else if (!(bundle = p->view->find_bundle(p->view->arg, key)))
             gateway_api_fail(p, &result->unresolved, "InvalidCACertificateRef",
                              "ConfigMap %.400s is missing, or has no certificate in ca.crt", key);
-        if (bundle && pem.len <= authority_limit.max) text_add(&pem, bundle);
+        bytes += add_bundle(pem, bundle);
     }
-    return result->unresolved.reason ? NULL : pem.at;
+    return result->unresolved.reason ? 0 : bytes;
 }
 
-static void read_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy) {
+// Returns the bytes of its authorities, or 0.
+static size_t read_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy) {
+    size_t bytes = 0;
     const node_t *validation = node_get(policy->spec, "validation");
     const node_t *options = node_get(policy->spec, "options");
     gateway_api_fault_t *refusal = &policy->result.refusal;
@@ -68,9 +77,18 @@ static void read_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy) 
                          "options");
     else if (!rule_holds(rule_dns_subdomain, gateway_api_text(validation, "hostname", "")))
         gateway_api_fail(p, refusal, "Invalid", "the hostname is not valid");
-    else if (!(policy->pem = read_authorities(p, policy, validation)))
+    else if (!(bytes = read_authorities(p, policy, NULL)))
         gateway_api_fail(p, refusal, "NoValidCACertificate", "caCertificateRefs is not usable");
     GATEWAY_API_EACH(one, policy->spec, "targetRefs") add_target(p, policy, one);
+    return bytes;
+}
+
+static void admit_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy) {
+    text_t pem = {.arena = p->arena};
+    const char *host = node_get_str(node_get(policy->spec, "validation"), "hostname");
+    read_authorities(p, policy, &pem);
+    policy->pem = pem.at;
+    policy->id = gateway_api_hash(p->arena, arena_printf(&p->scratch, "%s %s", host, pem.at));
 }
 
 void gateway_api_add_policies(gateway_api_planner_t *p) {
@@ -82,18 +100,17 @@ void gateway_api_add_policies(gateway_api_planner_t *p) {
         gateway_api_policy_t *policy = ARENA_NEW(p->arena, gateway_api_policy_t);
         policy->result.object = all[i];
         policy->spec = gateway_api_spec(p->arena, &all[i]);
-        if (p->plan.parents.len) read_policy(p, policy);
         vec_push(&p->plan.policies, policy);
         items[i] = shares_item_of(object_meta_read(all[i].message));
-        items[i].costs[0] = strlen(or_empty(policy->pem));
+        items[i].costs[0] = p->plan.parents.len ? read_policy(p, policy) : 0;
         items[i].is_exempt = false;
     }
     shares_divide(items, len, &authority_limit, 1);
-    for (size_t i = 0; i < len; i++) {
-        if (!items[i].exceeded) continue;
-        p->plan.policies.at[i]->pem = NULL;
-        gateway_api_fail_share(p, &p->plan.policies.at[i]->result.refusal, &items[i]);
-    }
+    for (size_t i = 0; i < len; i++)
+        if (items[i].exceeded)
+            gateway_api_fail_share(p, &p->plan.policies.at[i]->result.refusal, &items[i]);
+        else if (items[i].costs[0])
+            admit_policy(p, p->plan.policies.at[i]);
 }
 
 static void add_ancestor(gateway_api_planner_t *p, gateway_api_policy_t *policy,
@@ -179,8 +196,7 @@ const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
         backend.protocol = INGRESS_PROTOCOL_TLS;
         backend.authority = policy->pem;
         backend.server_name = node_get_str(node_get(policy->spec, "validation"), "hostname");
-        suffix = gateway_api_hash(&p->scratch, arena_printf(&p->scratch, "%s %s",
-                                                            backend.server_name, policy->pem));
+        suffix = policy->id;
     }
     const Meta__ObjectMeta *meta = backend.service->metadata;
     const char *name = arena_printf(&p->scratch, "%s_%s_%d_%s", meta->namespace_, meta->name,
@@ -189,7 +205,6 @@ const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
     if (known) return known;
     backend.name = arena_strdup(p->arena, name);
     backend.service_key = arena_strdup(p->arena, backend.service_key);
-    backend.authority = arena_strdup(p->arena, backend.authority);
     backend.server_name = arena_strdup(p->arena, backend.server_name);
     if (policy) backend.authority_id = strrchr(backend.name, '_') + 1;
     map_put(&p->found, name, known = arena_dup(p->arena, &backend, sizeof backend));

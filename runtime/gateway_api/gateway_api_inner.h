@@ -20,8 +20,10 @@ typedef struct {
 
 // One match of a rule, with all that the rule does.
 typedef struct gateway_api_match {
-    const char *path, *steps; // as in the table
-    uint64_t rank;            // higher ones go first; 0: it has no condition
+    const char *path;                 // as in the table
+    const char *conditions, *actions; // steps, each after a "|"; the actions are those of its rule
+    size_t bytes;                     // of both
+    uint64_t rank;                    // higher ones go first; 0: it has no condition
     struct gateway_api_match *next;
 } gateway_api_match_t;
 

@@ -112,6 +112,7 @@ typedef struct {
     gateway_api_result_t result;
     const node_t *spec;
     const char *pem; // NULL: not usable
+    const char *id;  // a hash of that and the hostname
 } gateway_api_policy_t;
 
 typedef struct {

@@ -128,8 +128,7 @@ static share_item_t costs_of(const gateway_api_object_t *object, const gateway_a
     for (const gateway_api_match_t *m = route->rules.matches; m; m = m->next) {
         item.costs[COST_ROWS] += route->places_len;
         item.costs[COST_BYTES] +=
-            route->hosts_bytes +
-            route->places_len * (KEY_EXTRA_BYTES + strlen(m->path) + strlen(m->steps));
+            route->hosts_bytes + route->places_len * (KEY_EXTRA_BYTES + strlen(m->path) + m->bytes);
     }
     for (const gateway_api_use_t *use = route->rules.uses; use && route->places; use = use->next)
         imap_put(&backends, (uintptr_t)use->backend, &backends);
@@ -182,12 +181,12 @@ static bool add_candidates(gateway_api_planner_t *p, const gateway_api_route_t *
             add_matches(p, route, place->listener, shared_host(place->listener, *host), all);
     for (size_t i = first; i < all->len; i++) {
         size_t *bytes = row_bytes(p, sizes, all->at[i].key);
-        *bytes += strlen(all->at[i].match->steps) + 1;
+        *bytes += all->at[i].match->bytes;
         fits &= *bytes <= ROW_MAX_BYTES;
     }
     for (; !fits && all->len > first; all->len--) {
         const gateway_api_candidate_t *last = &all->at[all->len - 1];
-        *row_bytes(p, sizes, last->key) -= strlen(last->match->steps) + 1;
+        *row_bytes(p, sizes, last->key) -= last->match->bytes;
     }
     return fits;
 }
@@ -197,15 +196,21 @@ static void use_backends(const gateway_api_route_t *route, map_t *backends) {
         map_put(backends, use->backend->name, (void *)use->backend);
 }
 
+static const char *steps_of(arena_t *arena, const gateway_api_candidate_t *one) {
+    return arena_printf(arena, "%s%s", one->match->conditions, one->match->actions) + 1;
+}
+
 // Rules behind one without conditions get no request, and are left out.
 static void add_rows(gateway_api_planner_t *p, gateway_api_candidates_t *all) {
     if (all->len) qsort(all->at, all->len, sizeof *all->at, candidate_order);
     for (size_t first = 0, next; first < all->len; first = next) {
-        gateway_api_row_t row = {.key = all->at[first].key, .value = all->at[first].match->steps};
+        gateway_api_row_t row = {.key = all->at[first].key,
+                                 .value = steps_of(p->arena, &all->at[first])};
         text_t more = {.arena = p->arena};
         for (next = first + 1; next < all->len && streq(all->at[next].key, row.key); next++)
             if (all->at[next - 1].match->rank)
-                text_addf(&more, "%s!%s", more.len ? "" : row.value, all->at[next].match->steps);
+                text_addf(&more, "%s!%s", more.len ? "" : row.value,
+                          steps_of(&p->scratch, &all->at[next]));
         if (more.len) row.value = more.at;
         vec_push(&p->plan.rows, row);
     }

@@ -291,10 +291,12 @@ static void add_match(gateway_api_reader_t *r, const node_t *match, const char *
     is_valid &= add_conditions(r, &steps, match, false, &rank);
     if (!is_valid && actions) return;
     r->has_served_rule |= actions != NULL;
-    text_addf(&steps, "%s%s", is_grpc ? "|grpc" : "", is_empty(actions) ? "|fail" : actions);
+    text_add(&steps, is_grpc ? "|grpc" : "");
     gateway_api_match_t *added = *r->end = ARENA_NEW(r->p->arena, gateway_api_match_t);
     added->path = arena_strdup(r->p->arena, or_empty(path));
-    added->steps = arena_strdup(r->p->arena, steps.at + 1);
+    added->conditions = arena_strdup(r->p->arena, text_str(&steps));
+    added->actions = is_empty(actions) ? "|fail" : actions;
+    added->bytes = steps.len + strlen(added->actions);
     added->rank = path ? rank : UINT64_MAX;
     r->end = &added->next;
 }
@@ -311,7 +313,8 @@ static void add_rule(gateway_api_reader_t *r, const node_t *rule) {
     is_valid &= add_timeout(r, &actions, node_get(rule, "timeouts"));
     is_valid &= add_backends(r, &actions, rule);
     const node_t *match = is_stream ? NULL : gateway_api_first(rule, "matches");
-    do add_match(r, match, is_valid ? text_str(&actions) : NULL);
+    const char *kept = is_valid ? arena_strdup(r->p->arena, text_str(&actions)) : NULL;
+    do add_match(r, match, kept);
     while (match && (match = match->next));
 }
 

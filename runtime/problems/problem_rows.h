@@ -124,7 +124,7 @@ PROBLEM_ROW(SETTINGS_DIFFER, "SettingsDiffer", WARNING, "member",
             "{name} and {node} have different settings: {value}",
             "On the master with the right ones, type `sudo troupe config share`. Then remove these "
             "keys from the other masters' files, and restart them; `troupe config show` names each "
-            "source. A file without keys needs the line {}.")
+            "source. An empty file needs a pair of curly brackets.")
 PROBLEM_ROW(VERSIONS_DIFFER, "VersionsDiffer", WARNING, "cluster",
             "The versions differ",
             "The next master may be upgraded.")

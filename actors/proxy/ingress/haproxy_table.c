@@ -25,20 +25,27 @@ static void add_row(text_t *out, map_t *parts, const char *key, const char *valu
     text_addf(out, "%s %.*s%s\n", key, (int)len, value, next);
 }
 
-static void add_named(text_t *out, map_t *hosts, const char *host) {
-    if (*host && !map_put(hosts, host, hosts)) text_addf(out, "named|%s tls\n", host);
+static void add_host(text_t *out, map_t *keys, const char *kind, const char *host) {
+    const char *key = arena_printf(out->arena, "%s|%s", kind, host);
+    if (*host && !map_put(keys, key, keys)) text_addf(out, "%s tls\n", key);
 }
 
 // On port 443 of the nodes, HAProxy must know for which names an Ingress has a certificate or
-// rules.
+// rules. The default certificate is that of all names with rules.
 const char *haproxy_table_render(arena_t *arena, const ingress_plan_t *plan) {
     text_t out = {.arena = arena};
-    CLEANUP(map_done) map_t parts = {0}, hosts = {.borrows_keys = true};
-    for (size_t i = 0; i < plan->routes.len; i++) add_named(&out, &hosts, plan->routes.at[i].host);
-    for (size_t i = 0; i < plan->fences.len; i++) add_named(&out, &hosts, plan->fences.at[i].host);
-    for (size_t i = 0; i < plan->certificates.len; i++)
-        if (*plan->certificates.at[i].host)
-            text_addf(&out, "ingress|%s tls\n", plan->certificates.at[i].host);
+    CLEANUP(map_done) map_t parts = {0}, keys = {0};
+    bool has_default = false;
+    for (size_t i = 0; i < plan->certificates.len; i++) {
+        add_host(&out, &keys, "ingress", plan->certificates.at[i].host);
+        has_default |= !*plan->certificates.at[i].host;
+    }
+    for (size_t i = 0; i < plan->routes.len; i++) {
+        add_host(&out, &keys, "named", plan->routes.at[i].host);
+        if (has_default) add_host(&out, &keys, "ingress", plan->routes.at[i].host);
+    }
+    for (size_t i = 0; i < plan->fences.len; i++)
+        add_host(&out, &keys, "named", plan->fences.at[i].host);
     for (size_t i = 0; i < plan->gateways->rows.len; i++)
         add_row(&out, &parts, plan->gateways->rows.at[i].key, plan->gateways->rows.at[i].value);
     return text_str(&out);

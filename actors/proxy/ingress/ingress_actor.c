@@ -430,6 +430,8 @@ static bool follow_wanted(actor_t *me, ingress_t *self) {
         remove_haproxy(me, self);
         return false;
     }
+    // Without Gateways, only a start waits for a taken port.
+    if (!has_gateways && closed_web_port(self)) remove_haproxy(me, self);
     follow_backends(me, self);
     return (!has_gateways || gateway_api_follow_start(&self->gateways, me)) &&
            informer_is_synced(self->slices) && informer_is_synced(self->list);

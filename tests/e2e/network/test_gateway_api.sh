@@ -87,6 +87,14 @@ put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80,
 soon "a second Gateway for the same port says what it needs" 'HostnameConflict .*loadBalancer=RANGE' conditions gateway/second '.listeners[0]'
 check_agreement
 
+apply <<< '{apiVersion: v1, kind: Service, metadata: {name: posing, labels: {service.kubernetes.io/service-proxy-name: troupe-gateway}},
+    spec: {type: LoadBalancer, loadBalancerClass: troupe.io/load-balancer, selector: {app: echo}, ports: [{port: 80, targetPort: 8001}]}}'
+await 15 is 'shares 80/TCP' conditions service/posing
+ctl label service posing service.kubernetes.io/service-proxy-name- > /dev/null
+soon "a Service that has posed as a Gateway's keeps no port" PortInUse conditions service/posing
+check "and the Ingress goes on" is '^8002 ' fetch http://old/
+ctl delete service posing > /dev/null
+
 # ---- changes ----------------------------------------------------------------------------------------------
 before=$(haproxy_pid)
 text='%[src] ${HOME} #;|!,&\"'\''%41'

@@ -35,7 +35,7 @@ static const Core__Service *rig_find_service(void *arena, const char *key) {
             "status.loadBalancer.ingress[0].ip=10.0.0.1; status.conditions[0].status=True;"
             "status.conditions[0].type=troupe.io/LoadBalancer;"
             "status.conditions[0].reason=NodeAddresses;"
-            "status.conditions[0].message=serves 80/TCP 443/TCP");
+            "status.conditions[0].message=each node shares 80/TCP 443/TCP");
     if (!streq(name, "web") && !streq(name, "db")) return NULL;
     return build(arena, &core__service__descriptor,
                  arena_printf(arena,
