@@ -41,9 +41,7 @@ static const char *grant_on_nodes(const Core__Service *service) {
                                                                                           : NULL;
 }
 
-bool load_balancer_is_on_nodes(const Core__Service *service) {
-    return grant_on_nodes(service);
-}
+bool load_balancer_is_on_nodes(const Core__Service *service) { return grant_on_nodes(service); }
 
 const char *load_balancer_ports_message(arena_t *arena, const Core__Service *service) {
     enum { LISTED_MAX = 100 }; // a condition's message is limited
