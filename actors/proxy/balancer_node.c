@@ -285,7 +285,7 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
         refresh_other_ips(self, self->serves_all_addresses && has_service_on_nodes(services));
     for (size_t i = 0; i < services.len; i++) {
         const Core__Service *service = RECORD_AS(Core__Service, services.at[i]);
-        if (!load_balancer_is_on_nodes(service) || load_balancer_is_of_gateway(service)) continue;
+        if (!load_balancer_is_on_nodes(service)) continue;
         is_in_use = true;
         for (ip_family_t family = IP_V4; family <= IP_V6; family++)
             find_taken_ports(self, me, service, self->node_ips[family], taken);

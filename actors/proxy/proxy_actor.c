@@ -569,9 +569,11 @@ static void on_finding(actor_t *me, const message_t *msg, const void *body) {
     blob_t **finding = &self->findings[has_prefix(msg->from, "ingress/")];
     blob_unref(finding);
     if (*((const Node__HostFinding *)body)->name) *finding = blob_ref(msg->body);
-    // HAProxy may have other ports now.
-    self->rules_dirty |= self->services &&
-        load_balancer_has_gateway(informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY));
+}
+
+// HAProxy has other ports for Gateways now.
+static void on_ingress_ports(actor_t *me, const message_t *msg, const void *body) {
+    ((proxy_t *)actor_state(me))->rules_dirty = true;
 }
 
 static const host_finding_t *find_slow_write(actor_t *me, const proxy_t *self) {
@@ -719,6 +721,7 @@ static const handler_t handlers[] = {
     {&actor__down__descriptor, on_port_down},
     {&node__network_check__descriptor, on_check, "kubelet test", false},
     {&node__host_finding__descriptor, on_finding, "policy ingress", false},
+    {&node__network_changed__descriptor, on_ingress_ports, "ingress", false},
     {NULL},
 };
 

@@ -70,7 +70,7 @@ typedef struct {
     const char *const *announced_ips;
     size_t announced_ips_len;
     const char *ingress_ip; // the one of them that has the ports 80 and 443; may be NULL
-    const proxy_listener_t *listeners; // of Gateways, at those addresses
+    const proxy_listener_t *listeners; // the ports that Gateways have at those addresses
     size_t listeners_len;
 } proxy_view_t;
 enum { PROXY_FAMILIES = 2 }; // IPv4, then IPv6

@@ -6,11 +6,15 @@ static bool is_balanced(const Core__Service *service) {
     return service->spec && streq(or_empty(service->spec->type), "LoadBalancer");
 }
 
-const Meta__Condition *load_balancer_condition(const Core__Service *service) {
+static const Meta__Condition *find_condition(const Core__Service *service, const char *type) {
     for (size_t i = 0; service->status && i < service->status->n_conditions; i++)
-        if (streq(or_empty(service->status->conditions[i]->type), LOAD_BALANCER_CONDITION))
+        if (streq(or_empty(service->status->conditions[i]->type), type))
             return service->status->conditions[i];
     return NULL;
+}
+
+const Meta__Condition *load_balancer_condition(const Core__Service *service) {
+    return find_condition(service, LOAD_BALANCER_CONDITION);
 }
 
 static const char *message_if(const Core__Service *service, const char *reason) {
@@ -20,11 +24,13 @@ static const char *message_if(const Core__Service *service, const char *reason) 
                : NULL;
 }
 
-bool load_balancer_is_of_gateway(const Core__Service *service) {
-    return is_balanced(service) &&
-           streq(or_empty(service->spec->loadbalancerclass), LOAD_BALANCER_CLASS) &&
-           streq(or_empty(object_label(&service->base, LOAD_BALANCER_PROXY_LABEL)),
+bool load_balancer_has_gateway_label(const Core__Service *service) {
+    return streq(or_empty(object_label(&service->base, LOAD_BALANCER_PROXY_LABEL)),
                  LOAD_BALANCER_OF_GATEWAY);
+}
+
+bool load_balancer_is_of_gateway(const Core__Service *service) {
+    return is_balanced(service) && find_condition(service, LOAD_BALANCER_GATEWAY_MARK);
 }
 
 bool load_balancer_has_gateway(records_t services) {
@@ -33,20 +39,29 @@ bool load_balancer_has_gateway(records_t services) {
     return false;
 }
 
-// Gateways share their ports. Tenants can change the label, so a grant holds only for its own kind.
-#define SHARED "each node shares"
-static const char *grant_on_nodes(const Core__Service *service) {
-    const char *message = message_if(service, LOAD_BALANCER_ON_NODES);
-    return message && has_prefix(message, SHARED) == load_balancer_is_of_gateway(service) ? message
-                                                                                          : NULL;
+static bool lists_port(const char *message, const char *port_name) {
+    char word[32];
+    snprintf(word, sizeof word, " %s", port_name);
+    const char *found = strstr(or_empty(message), word);
+    return found && found < strchrnul(message, ';');
 }
 
-bool load_balancer_is_on_nodes(const Core__Service *service) { return grant_on_nodes(service); }
+bool load_balancer_is_shared(const Core__Service *service) {
+    return message_if(service, LOAD_BALANCER_SHARED);
+}
+
+bool load_balancer_shares_port(const Core__Service *service, const char *port_name) {
+    return lists_port(message_if(service, LOAD_BALANCER_SHARED), port_name);
+}
+
+bool load_balancer_is_on_nodes(const Core__Service *service) {
+    return message_if(service, LOAD_BALANCER_ON_NODES);
+}
 
 const char *load_balancer_ports_message(arena_t *arena, const Core__Service *service) {
     enum { LISTED_MAX = 100 }; // a condition's message is limited
     text_t out = {.arena = arena}, rest = {.arena = arena};
-    text_add(&out, load_balancer_is_of_gateway(service) ? SHARED : "each node serves");
+    text_add(&out, "each node serves");
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
         text_addf(i < LISTED_MAX ? &out : &rest, " %s",
@@ -57,20 +72,17 @@ const char *load_balancer_ports_message(arena_t *arena, const Core__Service *ser
 }
 
 bool load_balancer_keeps_ports(arena_t *arena, const Core__Service *service) {
-    const char *message = grant_on_nodes(service);
+    const char *message = message_if(service, LOAD_BALANCER_ON_NODES);
     return message && streq(message, load_balancer_ports_message(arena, service));
 }
 
 bool load_balancer_lists_port(const Core__Service *service, const char *port_name) {
-    char word[32];
-    snprintf(word, sizeof word, " %s", port_name);
-    return strstr(or_empty(grant_on_nodes(service)), word);
+    return lists_port(message_if(service, LOAD_BALANCER_ON_NODES), port_name);
 }
 
 bool load_balancer_has_web_port(const Core__Service *service) {
-    return (load_balancer_lists_port(service, "80/TCP") ||
-            load_balancer_lists_port(service, "443/TCP")) &&
-           !load_balancer_is_of_gateway(service);
+    return load_balancer_lists_port(service, "80/TCP") ||
+           load_balancer_lists_port(service, "443/TCP");
 }
 
 const char *load_balancer_announcer(const Core__Service *service) {

@@ -2,6 +2,9 @@
 //
 // It is in the status of each Service that Troupe's own load balancer handles, and so it is written
 // together with the addresses.
+//
+// Tenants can write a Service's spec and labels, but not its status. So only conditions decide what
+// the nodes do: one marks the Service of a Gateway, and each kind of grant has its own reason.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/client/informer.h"
@@ -12,20 +15,29 @@
 #define LOAD_BALANCER_ON_NODES        "NodeAddresses"
 #define LOAD_BALANCER_ANNOUNCED       "Announced"
 #define LOAD_BALANCER_ANNOUNCED_BY    "announced by node "
+// HAProxy serves these ports of the nodes, for Gateways and Ingresses together.
+#define LOAD_BALANCER_SHARED          "Shared" LOAD_BALANCER_ON_NODES
 // The Service that has the setting ingressAddress.
 #define LOAD_BALANCER_OF_INGRESS_NAME "troupe-ingress"
 #define LOAD_BALANCER_OF_INGRESS      "kube-system/" LOAD_BALANCER_OF_INGRESS_NAME
-// A Service with this label and value has the address of a Gateway. HAProxy serves its ports.
+// The Service of a Gateway has this label and value, so that it gets no rules. The controller of
+// the Gateway API then gives it the condition.
 #define LOAD_BALANCER_PROXY_LABEL     "service.kubernetes.io/service-proxy-name"
 #define LOAD_BALANCER_OF_GATEWAY      "troupe-gateway"
+#define LOAD_BALANCER_GATEWAY_MARK    "troupe.io/Gateway"
 // A node with this condition gets none of those addresses.
 #define LOAD_BALANCER_NO_INGRESS      "IngressNotServed"
 // The annotation with the addresses that a restored Service had.
 #define LOAD_BALANCER_FORMER_KEY      "troupe.io/former-addresses"
 
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
-bool load_balancer_is_of_gateway(const Core__Service *service);
+bool load_balancer_has_gateway_label(const Core__Service *service);
+bool load_balancer_is_of_gateway(const Core__Service *service); // by the condition
 bool load_balancer_has_gateway(records_t services);
+// The message of a shared grant is "each node shares 80/TCP 443/TCP". The reasons for the ports
+// that it lacks follow, each after "; ".
+bool load_balancer_is_shared(const Core__Service *service);
+bool load_balancer_shares_port(const Core__Service *service, const char *port_name);
 // Returns true if each node serves the service's ports on its own address.
 bool load_balancer_is_on_nodes(const Core__Service *service);
 // The message of that condition is the record of the ports that the service holds. Its spec may

@@ -8,30 +8,35 @@ enum { ANCESTORS_MAX = 16 };
 static const share_limit_t authority_limit = {.what = "bytes of certificate authorities",
                                               .max = 512 << 10};
 
-typedef struct gateway_api_target {
-    gateway_api_policy_t *policy;
-    const char *section;
-    struct gateway_api_target *next; // a newer one
+// A Service or one of its ports.
+typedef struct {
+    gateway_api_policy_t *policy;                        // the oldest one for it
+    const gateway_api_parent_t *gateways[ANCESTORS_MAX]; // whose routes use it
+    size_t gateways_len;
 } gateway_api_target_t;
 
 // ---- policies -----------------------------------------------------------------------------------
 
+// Returns NULL if the reference names no Service.
+static const char *target_key(gateway_api_planner_t *p, const gateway_api_policy_t *policy,
+                              const node_t *reference) {
+    if (!gateway_api_names_core(reference, "Service", "")) return NULL;
+    return arena_printf(&p->scratch, "%s/%s|%s", policy->result.object.ns,
+                        gateway_api_text(reference, "name", ""),
+                        gateway_api_text(reference, "sectionName", ""));
+}
+
 static void add_target(gateway_api_planner_t *p, gateway_api_policy_t *policy,
                        const node_t *reference) {
-    if (!gateway_api_names_core(reference, "Service", "")) return;
-    const char *key = arena_printf(&p->scratch, "%s/%s", policy->result.object.ns,
-                                   gateway_api_text(reference, "name", ""));
-    gateway_api_target_t *added = ARENA_NEW(p->arena, gateway_api_target_t), *last = NULL;
-    *added = (gateway_api_target_t){.policy = policy,
-                                    .section = gateway_api_text(reference, "sectionName", "")};
-    for (gateway_api_target_t *one = map_get(&p->targets, key); one; one = one->next) {
-        if (streq(one->section, added->section) && one->policy != policy)
-            gateway_api_fail(p, &policy->result.refusal, "Conflicted",
-                             "the older policy %s has the same target",
-                             one->policy->result.object.name);
-        last = one;
-    }
-    last ? (void)(last->next = added) : (void)map_put(&p->targets, key, added);
+    const char *key = target_key(p, policy, reference);
+    if (!key) return;
+    const gateway_api_target_t *known = map_get(&p->targets, key), added = {.policy = policy};
+    if (!known)
+        map_put(&p->targets, key, arena_dup(p->arena, &added, sizeof added));
+    else if (known->policy != policy)
+        gateway_api_fail(p, &policy->result.refusal, "Conflicted",
+                         "the older policy %s has the same target",
+                         known->policy->result.object.name);
 }
 
 static size_t add_bundle(text_t *pem, const char *bundle) {
@@ -67,11 +72,10 @@ static size_t read_authorities(gateway_api_planner_t *p, gateway_api_policy_t *p
 static size_t read_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy) {
     size_t bytes = 0;
     const node_t *validation = node_get(policy->spec, "validation");
-    const node_t *options = node_get(policy->spec, "options");
     gateway_api_fault_t *refusal = &policy->result.refusal;
     if (gateway_api_first(validation, "subjectAltNames") ||
         *gateway_api_text(validation, "wellKnownCACertificates", "") ||
-        (options && options->type == NODE_MAP && options->first))
+        gateway_api_has_members(policy->spec, "options"))
         gateway_api_fail(p, refusal, "Invalid",
                          "Troupe does not implement subjectAltNames, wellKnownCACertificates and "
                          "options");
@@ -126,19 +130,40 @@ static void add_ancestor(gateway_api_planner_t *p, gateway_api_policy_t *policy,
                                     gateway->object.ns, gateway->object.name);
 }
 
+void gateway_api_add_ancestors(gateway_api_planner_t *p) {
+    for (size_t i = 0; i < p->plan.policies.len; i++) {
+        gateway_api_policy_t *policy = p->plan.policies.at[i];
+        GATEWAY_API_EACH(one, policy->spec, "targetRefs") {
+            const gateway_api_target_t *target =
+                map_get(&p->targets, or_empty(target_key(p, policy, one)));
+            for (size_t k = 0; target && k < target->gateways_len; k++)
+                add_ancestor(p, policy, target->gateways[k]);
+        }
+    }
+}
+
+static void note_gateway(gateway_api_target_t *target, const gateway_api_parent_t *gateway) {
+    for (size_t i = 0; i < target->gateways_len; i++)
+        if (target->gateways[i] == gateway) return;
+    if (target->gateways_len < ANCESTORS_MAX) target->gateways[target->gateways_len++] = gateway;
+}
+
 // A policy for the port goes before one for the whole Service.
 static gateway_api_policy_t *find_policy(gateway_api_planner_t *p,
                                          const gateway_api_result_t *route,
                                          const ingress_upstream_t *backend) {
-    const gateway_api_target_t *best = NULL;
-    for (const gateway_api_target_t *one = map_get(&p->targets, backend->service_key); one;
-         one = one->next) {
-        if (*one->section && !streq(one->section, or_empty(backend->port->name))) continue;
-        if (!best || (*one->section && !*best->section)) best = one;
+    const char *const sections[] = {"", or_empty(backend->port->name)};
+    gateway_api_policy_t *best = NULL;
+    for (size_t i = 0; map_len(&p->targets) && i < LENGTH_OF(sections); i++) {
+        gateway_api_target_t *target =
+            map_get(&p->targets,
+                    arena_printf(&p->scratch, "%s|%s", backend->service_key, sections[i]));
+        if (!target) continue;
+        best = target->policy;
         for (const gateway_api_link_t *link = route->links; link; link = link->next)
-            if (!link->refusal.reason) add_ancestor(p, one->policy, link->gateway);
+            if (!link->refusal.reason) note_gateway(target, link->gateway);
     }
-    return best ? best->policy : NULL;
+    return best;
 }
 
 // ---- Services -----------------------------------------------------------------------------------
@@ -184,19 +209,20 @@ static ingress_protocol_t protocol_of(gateway_api_kind_t kind, const Core__Servi
 // The suffix of a name gives its protocol, as for the Ingresses that choose one.
 const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
                                                    gateway_api_result_t *route,
-                                                   const node_t *reference) {
+                                                   const node_t *reference, bool is_terminated) {
     ingress_upstream_t backend = {0};
     if (!find_port(p, route, reference, &backend) || !backend.port) return NULL;
     backend.protocol = protocol_of(route->object.kind, backend.port);
     const char *suffix = ingress_protocol_suffix(backend.protocol);
+    const bool is_stream = backend.protocol == INGRESS_PROTOCOL_TCP;
     gateway_api_policy_t *policy =
-        backend.protocol == INGRESS_PROTOCOL_TCP ? NULL : find_policy(p, route, &backend);
+        is_stream && !is_terminated ? NULL : find_policy(p, route, &backend);
     if (policy && !policy->pem) return NULL;
     if (policy) {
-        backend.protocol = INGRESS_PROTOCOL_TLS;
+        if (!is_stream) backend.protocol = INGRESS_PROTOCOL_TLS;
         backend.authority = policy->pem;
         backend.server_name = node_get_str(node_get(policy->spec, "validation"), "hostname");
-        suffix = policy->id;
+        suffix = is_stream ? arena_printf(&p->scratch, "%s_%s", suffix, policy->id) : policy->id;
     }
     const Meta__ObjectMeta *meta = backend.service->metadata;
     const char *name = arena_printf(&p->scratch, "%s_%s_%d_%s", meta->namespace_, meta->name,

@@ -1,4 +1,7 @@
 // gateway_api_inner - declares what the files of the plan share.
+//
+// The plan's time and memory must not grow with a product of two tenants' sizes. So each object is
+// read once, references are resolved by maps, and a product is counted before it is built.
 #pragma once
 #include "runtime/api/shares.h"
 #include "runtime/base/map.h"
@@ -14,16 +17,25 @@ typedef struct {
     gateway_api_plan_t plan;
     map_t parents; // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
     map_t grants;  // namespace -> a list of specs
-    map_t targets; // key of a Service -> the policies for it
+    map_t permits; // what the grants allow, for the sources that have asked
+    map_t targets; // "SERVICE|SECTION" -> what the policies for it share
     map_t found;   // name -> ingress_upstream_t
+    map_t tenants; // namespace -> what attaching its routes has found and cost
 } gateway_api_planner_t;
+
+typedef struct {
+    const char *name, *site; // listeners can share a port if they have the same kind of site
+    unsigned kinds;          // a bit for each kind of route
+} gateway_api_mode_info_t;
+extern const gateway_api_mode_info_t gateway_api_modes[]; // by gateway_api_mode_t
 
 // One match of a rule, with all that the rule does.
 typedef struct gateway_api_match {
     const char *path;                 // as in the table
     const char *conditions, *actions; // steps, each after a "|"; the actions are those of its rule
-    size_t bytes;                     // of both
+    size_t bytes;                     // conditions and actions together
     uint64_t rank;                    // higher ones go first; 0: it has no condition
+    bool is_terminated;               // it is for the listeners that end the TLS of a TLSRoute
     struct gateway_api_match *next;
 } gateway_api_match_t;
 
@@ -40,6 +52,7 @@ typedef struct {
 // ---- reading ------------------------------------------------------------------------------------
 const char *gateway_api_text(const node_t *map, const char *key, const char *fallback);
 int64_t gateway_api_number(const node_t *map, const char *key, int64_t fallback);
+bool gateway_api_has_members(const node_t *map, const char *key); // it is a map, and not empty
 const node_t *gateway_api_spec(arena_t *arena, const gateway_api_object_t *object);
 // Returns the objects of the kinds `first` to `last`, oldest first.
 gateway_api_object_t *gateway_api_by_age(gateway_api_planner_t *p, gateway_api_kind_t first,
@@ -66,12 +79,24 @@ gateway_api_parent_t *gateway_api_find_parent(gateway_api_planner_t *p, const no
 const char *gateway_api_hash(arena_t *arena, const char *text); // 16 digits of SHA-256
 
 // ---- the stages ---------------------------------------------------------------------------------
-void gateway_api_add_listeners(gateway_api_planner_t *p);
+void gateway_api_add_grants(gateway_api_planner_t *p);
+void gateway_api_add_parents(gateway_api_planner_t *p);
+void gateway_api_open_listeners(gateway_api_planner_t *p);
 void gateway_api_add_policies(gateway_api_planner_t *p);
 void gateway_api_add_routes(gateway_api_planner_t *p);
+void gateway_api_add_ancestors(gateway_api_planner_t *p);
+
+// ---- their parts --------------------------------------------------------------------------------
+gateway_api_allowed_t gateway_api_read_allowed(gateway_api_planner_t *p, const node_t *rule,
+                                               const char *fallback);
+void gateway_api_read_addresses(gateway_api_planner_t *p, gateway_api_parent_t *gateway);
+// `claims` has the ports and hosts of earlier listeners.
+void gateway_api_read_listeners(gateway_api_planner_t *p, gateway_api_parent_t *parent,
+                                map_t *claims);
+// `modes` has a bit for the mode of each listener that the route is attached to.
 gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
-                                           const node_t *spec);
+                                           const node_t *spec, unsigned modes);
 // Returns NULL if requests for this backendRef must fail.
 const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
                                                    gateway_api_result_t *route,
-                                                   const node_t *reference);
+                                                   const node_t *reference, bool is_terminated);

@@ -18,7 +18,7 @@
 #define GATEWAY_API_VERSION    "version."
 #define GATEWAY_API_AUTHORITY  "authority."
 
-enum { GATEWAY_API_PORTS_MAX = 64 }; // of one Gateway and its ListenerSets
+enum { GATEWAY_API_PORTS_MAX = 64 }; // for one Gateway with its ListenerSets
 
 typedef enum {
     GATEWAY_API_CLASSES,

@@ -21,6 +21,11 @@ int64_t gateway_api_number(const node_t *map, const char *key, int64_t fallback)
     return value && node_is_int(value, &number) ? number : fallback;
 }
 
+bool gateway_api_has_members(const node_t *map, const char *key) {
+    const node_t *inner = node_get(map, key);
+    return inner && inner->type == NODE_MAP && inner->first;
+}
+
 const node_t *gateway_api_spec(arena_t *arena, const gateway_api_object_t *object) {
     return node_get(custom_content(arena, object->message), "spec");
 }
@@ -92,36 +97,6 @@ void gateway_api_fail_share(gateway_api_planner_t *p, gateway_api_fault_t *fault
                      (unsigned long long)item->exceeded->max, item->exceeded->what);
 }
 
-static bool grant_allows(const node_t *grant, const gateway_api_object_t *from, const char *kind,
-                         const char *name) {
-    bool has_source = false;
-    GATEWAY_API_EACH(one, grant, "from")
-        has_source |=
-            streq(gateway_api_text(one, "group", ""), GATEWAY_API_GROUP) &&
-            streq(gateway_api_text(one, "kind", ""), gateway_api_names[from->kind].name) &&
-            streq(gateway_api_text(one, "namespace", ""), from->ns);
-    GATEWAY_API_EACH(one, grant, "to")
-        if (gateway_api_names_core(one, kind, "") &&
-            streq(gateway_api_text(one, "name", name), name))
-            return has_source;
-    return false;
-}
-
-const char *gateway_api_resolve(gateway_api_planner_t *p, const gateway_api_object_t *from,
-                                const node_t *reference, const char *kind,
-                                gateway_api_fault_t *fault) {
-    const char *ns = gateway_api_text(reference, "namespace", from->ns);
-    const char *name = gateway_api_text(reference, "name", "");
-    const char *key = arena_printf(&p->scratch, "%s/%s", ns, name);
-    if (streq(ns, from->ns)) return key;
-    const node_t *grants = map_get(&p->grants, ns);
-    for (const node_t *grant = grants ? grants->first : NULL; grant; grant = grant->next)
-        if (grant_allows(grant, from, kind, name)) return key;
-    gateway_api_fail(p, fault, "RefNotPermitted", "no ReferenceGrant allows the use of %s %.400s",
-                     kind, key);
-    return NULL;
-}
-
 bool gateway_api_is_allowed(const gateway_api_planner_t *p, gateway_api_allowed_t allowed,
                             const char *owner_ns, const char *ns) {
     if (!streq(allowed.from, "Selector"))
@@ -142,27 +117,19 @@ gateway_api_parent_t *gateway_api_find_parent(gateway_api_planner_t *p, const no
 
 // ---- the plan -----------------------------------------------------------------------------------
 
-static void add_grants(gateway_api_planner_t *p) {
-    size_t len;
-    const gateway_api_object_t *all =
-        gateway_api_by_age(p, GATEWAY_API_GRANTS, GATEWAY_API_GRANTS, &len);
-    for (size_t i = 0; i < len; i++) {
-        node_t *list = map_get(&p->grants, all[i].ns);
-        node_t *spec = node_dup(p->arena, gateway_api_spec(p->arena, &all[i]));
-        if (!list) map_put(&p->grants, all[i].ns, list = node_new(p->arena, NODE_LIST));
-        if (spec) node_add(list, spec);
-    }
-}
-
 gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *view) {
     gateway_api_planner_t p = {.arena = arena, .view = view};
-    add_grants(&p);
-    gateway_api_add_listeners(&p);
+    gateway_api_add_grants(&p);
+    gateway_api_add_parents(&p);
+    gateway_api_open_listeners(&p);
     gateway_api_add_policies(&p);
     gateway_api_add_routes(&p);
+    gateway_api_add_ancestors(&p);
     arena_done(&p.scratch);
     map_done(&p.parents);
     map_done(&p.grants);
+    map_done(&p.permits);
+    map_done(&p.tenants);
     map_done(&p.targets);
     map_done(&p.found);
     return p.plan;

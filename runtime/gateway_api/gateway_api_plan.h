@@ -72,10 +72,12 @@ typedef struct {
     gateway_api_allowed_t allowed;
     const char **secret_keys;
     size_t secrets_len, routes_len;
+    size_t number;          // its place among the accepted listeners
     const void *last_route; // so that a route counts once
     gateway_api_fault_t refusal, unresolved;
     bool lacks_certificate;
-    bool is_open; // the nodes listen on its port
+    bool is_open;             // the nodes listen on its port
+    const char *closed_cause; // why the load balancer does not give it that port; may be NULL
 } gateway_api_listener_t;
 
 // A Gateway or a ListenerSet.

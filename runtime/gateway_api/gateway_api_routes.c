@@ -3,7 +3,8 @@
 #include "runtime/gateway_api/gateway_api_inner.h"
 
 enum { PARENTS_MAX = 32, HOSTS_MAX = 1024, KEY_EXTRA_BYTES = 20 };
-enum { ROW_MAX_BYTES = 64 << 10 }; // HAProxy parses a whole row for each request
+enum { CHECKS_MAX = 2 * 1000 * 1000 }; // for one namespace; its newer routes are not attached
+enum { ROW_MAX_BYTES = 64 << 10 };     // HAProxy parses a whole row for each request
 
 enum { COST_ROWS, COST_BYTES, COST_BACKENDS, COSTS };
 static const share_limit_t limits[COSTS] = {
@@ -22,11 +23,38 @@ typedef struct gateway_api_place {
 typedef struct {
     gateway_api_place_t *places;
     const char **hosts;             // NULL ends them; "" stands for none
-    size_t places_len, hosts_bytes; // of all hosts at all places
+    size_t places_len, hosts_bytes; // summed over all hosts at all places
+    size_t hosts_len;
+    unsigned modes; // a bit for the mode of each listener that it is attached to
     gateway_api_rules_t rules;
 } gateway_api_route_t;
 
+// What the routes of one namespace share.
+typedef struct {
+    size_t checks; // one for each listener that was tried, and for each hostname at it
+    bool *is_judged, *is_allowed; // by the number of the listener
+} gateway_api_tenant_t;
+
 // ---- attaching ----------------------------------------------------------------------------------
+
+static gateway_api_tenant_t *find_tenant(gateway_api_planner_t *p, const char *ns) {
+    gateway_api_tenant_t *tenant = map_get(&p->tenants, ns);
+    if (tenant) return tenant;
+    map_put(&p->tenants, ns, tenant = ARENA_NEW(p->arena, gateway_api_tenant_t));
+    tenant->is_judged = ARENA_ARRAY(p->arena, bool, p->plan.listeners.len + 1);
+    tenant->is_allowed = ARENA_ARRAY(p->arena, bool, p->plan.listeners.len + 1);
+    return tenant;
+}
+
+// A selector may be large, so it is evaluated once for each namespace.
+static bool judge_namespace(gateway_api_planner_t *p, gateway_api_tenant_t *tenant, const char *ns,
+                            const gateway_api_listener_t *l) {
+    if (!tenant->is_judged[l->number])
+        tenant->is_allowed[l->number] =
+            gateway_api_is_allowed(p, l->allowed, l->parent->object.ns, ns);
+    tenant->is_judged[l->number] = true;
+    return tenant->is_allowed[l->number];
+}
 
 static bool covers(const char *pattern, const char *host) {
     return !*pattern || streq(pattern, host) || (*pattern == '*' && has_suffix(host, pattern + 1));
@@ -65,19 +93,26 @@ static gateway_api_fault_t attach(gateway_api_planner_t *p, const gateway_api_ob
     };
     enum { NO_LISTENER, NOT_ALLOWED, NO_HOST, ATTACHED } best = NO_LISTENER;
     gateway_api_parent_t *parent = gateway_api_find_parent(p, reference, object->ns);
+    gateway_api_tenant_t *tenant = find_tenant(p, object->ns);
+    if (tenant->checks > CHECKS_MAX)
+        return (gateway_api_fault_t){SHARE_EVENT_REASON,
+                                     "the routes of this namespace have too many hostnames at too "
+                                     "many listeners; name a listener with sectionName"};
+    tenant->checks += parent->listeners_len;
     for (size_t i = 0; i < parent->listeners_len; i++) {
         gateway_api_listener_t *l = &parent->listeners[i];
         if (l->refusal.reason || gateway_api_number(reference, "port", l->port) != l->port ||
             !streq(gateway_api_text(reference, "sectionName", l->name), l->name))
             continue;
         if (best < NOT_ALLOWED) best = NOT_ALLOWED;
-        if (!(l->kinds & 1U << object->kind) ||
-            !gateway_api_is_allowed(p, l->allowed, parent->object.ns, object->ns))
+        if (!(l->kinds & 1U << object->kind) || !judge_namespace(p, tenant, object->ns, l))
             continue;
         if (best < NO_HOST) best = NO_HOST;
+        tenant->checks += route->hosts_len;
         if (l->last_route != object->message && !add_place(p, route, l)) continue;
         l->routes_len += l->last_route != object->message;
         l->last_route = object->message;
+        route->modes |= 1U << l->mode;
         best = ATTACHED;
     }
     return outcomes[best];
@@ -102,6 +137,7 @@ static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
     if (suspect_leave_out(suspect_mark.suspect)) return;
     const node_t *spec = gateway_api_spec(&p->scratch, &result->object);
     route->hosts = read_hosts(p->arena, spec);
+    while (route->hosts && route->hosts[route->hosts_len]) route->hosts_len++;
     gateway_api_link_t **end = &result->links;
     size_t len = 0;
     GATEWAY_API_EACH(reference, spec, "parentRefs") {
@@ -119,7 +155,7 @@ static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
             gateway_api_fail(p, &link->refusal, "UnsupportedValue", "a hostname is not valid");
         end = &link->next;
     }
-    if (result->links) route->rules = gateway_api_read_rules(p, result, spec);
+    if (result->links) route->rules = gateway_api_read_rules(p, result, spec, route->modes);
 }
 
 static share_item_t costs_of(const gateway_api_object_t *object, const gateway_api_route_t *route) {
@@ -157,6 +193,7 @@ static void add_matches(gateway_api_planner_t *p, const gateway_api_route_t *rou
                         const gateway_api_listener_t *l, const char *host,
                         gateway_api_candidates_t *all) {
     for (const gateway_api_match_t *m = route->rules.matches; host && m; m = m->next) {
+        if (m->is_terminated != (l->mode == GATEWAY_API_MODE_TERMINATE)) continue;
         const gateway_api_candidate_t one = {.key = arena_printf(p->arena, "%s|%s|%s", l->id, host,
                                                                  m->path),
                                              .match = m,

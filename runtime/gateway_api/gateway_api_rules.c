@@ -18,9 +18,10 @@ typedef struct {
     gateway_api_result_t *route;
     gateway_api_rules_t rules;
     gateway_api_match_t **end;
-    size_t number;           // of the present rule, from 1
+    size_t number;           // the present rule; the first is 1
     gateway_api_fault_t why; // the first thing in the route that Troupe lacks
     bool has_served_rule;
+    bool is_terminated; // as in a match
 } gateway_api_reader_t;
 
 static bool refuse(gateway_api_reader_t *r, const char *what, const char *name) {
@@ -204,7 +205,8 @@ static bool add_backends(gateway_api_reader_t *r, text_t *steps, const node_t *r
     GATEWAY_API_EACH(one, rule, "backendRefs") total += weight_of(one);
     if (total > 1) text_addf(steps, "|pick,%lld", total);
     GATEWAY_API_EACH(one, rule, "backendRefs") {
-        const ingress_upstream_t *backend = gateway_api_find_backend(r->p, r->route, one);
+        const ingress_upstream_t *backend =
+            gateway_api_find_backend(r->p, r->route, one, r->is_terminated);
         text_addf(steps, "|to,%d,%s", weight_of(one), backend ? backend->name : "");
         is_valid &= add_filters(r, steps, one);
         if (!backend) continue;
@@ -298,6 +300,7 @@ static void add_match(gateway_api_reader_t *r, const node_t *match, const char *
     added->actions = is_empty(actions) ? "|fail" : actions;
     added->bytes = steps.len + strlen(added->actions);
     added->rank = path ? rank : UINT64_MAX;
+    added->is_terminated = r->is_terminated;
     r->end = &added->next;
 }
 
@@ -318,13 +321,23 @@ static void add_rule(gateway_api_reader_t *r, const node_t *rule) {
     while (match && (match = match->next));
 }
 
+static void add_rules(gateway_api_reader_t *r, const node_t *spec, bool is_terminated) {
+    const node_t *rule = gateway_api_first(spec, "rules");
+    r->number = 0;
+    r->is_terminated = is_terminated;
+    do add_rule(r, rule);
+    while (rule && (rule = rule->next));
+}
+
+// A BackendTLSPolicy applies to a TLSRoute only where a listener ends TLS. So a route with both
+// kinds of listeners has two sets of backends.
 gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
-                                           const node_t *spec) {
+                                           const node_t *spec, unsigned modes) {
+    const unsigned terminates = 1U << GATEWAY_API_MODE_TERMINATE;
     gateway_api_reader_t r = {.p = p, .route = route};
     r.end = &r.rules.matches;
-    const node_t *rule = gateway_api_first(spec, "rules");
-    do add_rule(&r, rule);
-    while (rule && (rule = rule->next));
+    if (modes != terminates) add_rules(&r, spec, false);
+    if (modes & terminates) add_rules(&r, spec, true);
     *(r.has_served_rule ? &route->partial : &route->refusal) = r.why;
     return r.rules;
 }

@@ -36,6 +36,10 @@ const char **cluster_ports_list_gateways(const deciding_t *d) {
     return all;
 }
 
+static bool has_ports_of_nodes(const Core__Service *service) {
+    return load_balancer_is_on_nodes(service) || load_balancer_is_shared(service);
+}
+
 static void reserve_balancer_ports(const deciding_t *d, alloc_ranges_t *ranges) {
     const world_t *w = d->world;
     if (!w->list_mentioning) return;
@@ -43,12 +47,12 @@ static void reserve_balancer_ports(const deciding_t *d, alloc_ranges_t *ranges) 
     const Core__Service *const *services = (const Core__Service *const *)found.at;
     size_t room = 1;
     for (size_t i = 0; i < found.len; i++)
-        if (load_balancer_is_on_nodes(services[i])) room += services[i]->spec->n_ports;
+        if (has_ports_of_nodes(services[i])) room += services[i]->spec->n_ports;
     alloc_balancer_port_t *all = ARENA_ARRAY(d->arena, alloc_balancer_port_t, room);
     ranges->balancer_ports = all;
     for (size_t i = 0; i < found.len; i++) {
         const Core__Service *s = services[i];
-        if (!load_balancer_is_on_nodes(s)) continue;
+        if (!has_ports_of_nodes(s)) continue;
         const char *owner =
             arena_printf(d->arena, "%s/%s", s->metadata->namespace_, s->metadata->name);
         for (size_t k = 0; k < s->spec->n_ports; k++) {

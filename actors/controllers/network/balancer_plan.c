@@ -4,6 +4,7 @@
 #include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
 
 typedef struct {
     const balancer_view_t *view;
@@ -103,6 +104,18 @@ static const char *pod_with_port(const balancer_planner_t *p, const Core__Servic
 }
 
 #define INGRESSES "the Ingresses"
+#define GATEWAYS  "a Gateway"
+static size_t count_shared_ports(const Core__Service *s) {
+    return s->spec->n_ports < GATEWAY_API_PORTS_MAX ? s->spec->n_ports : GATEWAY_API_PORTS_MAX;
+}
+
+static void keep_shared_ports(balancer_planner_t *p, const Core__Service *s) {
+    for (size_t i = 0; load_balancer_is_shared(s) && i < count_shared_ports(s); i++) {
+        const char *port = port_name(p->arena, s->spec->ports[i]);
+        if (load_balancer_shares_port(s, port)) map_put(&p->port_owners, port, (void *)GATEWAYS);
+    }
+}
+
 static void reserve_web_ports(balancer_planner_t *p) {
     for (size_t i = 0; i < p->view->services_len; i++)
         if (load_balancer_has_web_port(p->view->services[i])) return;
@@ -120,6 +133,7 @@ static void reserve_tunnel_port(balancer_planner_t *p) {
 
 static void reserve_ports(balancer_planner_t *p) {
     static const char *const own_ports[] = {"6440/TCP", "6441/TCP", "6443/TCP"};
+    for (size_t i = 0; i < p->view->services_len; i++) keep_shared_ports(p, p->view->services[i]);
     for (size_t i = 0; i < LENGTH_OF(own_ports); i++)
         map_put(&p->port_owners, own_ports[i], (void *)"the masters");
     // A node would find the port free while its kubelet restarts.
@@ -141,22 +155,62 @@ static void reserve_ports(balancer_planner_t *p) {
 }
 
 // Takes all ports of the service, or none. Returns NULL, or what prevents it. `address` is "" for
-// those of the nodes. Gateways share these with each other and with the Ingresses.
+// those of the nodes.
 static const char *take_ports(balancer_planner_t *p, const Core__Service *s, const char *address,
                               bool checks_pods) {
-    const bool shares = !*address && load_balancer_is_of_gateway(s);
-    const char *label = shares ? "a Gateway" : service_label(p->arena, s);
+    const char *label = service_label(p->arena, s);
     const char **keys = ARENA_ARRAY(p->arena, const char *, s->spec->n_ports + 1);
     for (size_t i = 0; i < s->spec->n_ports; i++) {
         const char *port = port_name(p->arena, s->spec->ports[i]);
         keys[i] = arena_printf(p->arena, "%s%s%s", address, *address ? " " : "", port);
         const char *owner = checks_pods ? pod_with_port(p, s, port) : NULL;
         if (!owner) owner = map_get(&p->port_owners, keys[i]);
-        if (owner && !streq(owner, label) && !(shares && streq(owner, INGRESSES)))
+        if (owner && !streq(owner, label))
             return arena_printf(p->arena, "port %s is used by %s", keys[i], owner);
     }
     for (size_t i = 0; i < s->spec->n_ports; i++) map_put(&p->port_owners, keys[i], (void *)label);
     return NULL;
+}
+
+static balancer_result_t port_in_use(arena_t *arena, const char *conflict) {
+    return (balancer_result_t){
+        .reason = "PortInUse",
+        .message = arena_printf(arena,
+                                "%s; choose another port, or give each service an address with "
+                                "`troupe config set loadBalancer=RANGE`",
+                                conflict)};
+}
+
+static balancer_result_t grant_ports(balancer_planner_t *p, const Core__Service *s) {
+    const char *conflict = take_ports(p, s, "", !load_balancer_keeps_ports(p->arena, s));
+    return conflict ? port_in_use(p->arena, conflict)
+                    : (balancer_result_t){.reason = LOAD_BALANCER_ON_NODES,
+                                          .message = load_balancer_ports_message(p->arena, s)};
+}
+
+// A Gateway gets each port that is free, or that only other Gateways or the Ingresses have.
+static balancer_result_t grant_shared_ports(balancer_planner_t *p, const Core__Service *s) {
+    text_t granted = {.arena = p->arena}, refused = {.arena = p->arena};
+    for (size_t i = 0; i < count_shared_ports(s); i++) {
+        const char *port = port_name(p->arena, s->spec->ports[i]);
+        const char *owner = map_get(&p->port_owners, port);
+        if (!owner) owner = pod_with_port(p, s, port);
+        if (owner && !streq(owner, GATEWAYS) && !streq(owner, INGRESSES)) {
+            text_addf(&refused, "; port %s is used by %s", port, owner);
+            continue;
+        }
+        map_put(&p->port_owners, port, (void *)GATEWAYS);
+        text_addf(&granted, " %s", port);
+    }
+    if (!granted.len && refused.len) return port_in_use(p->arena, refused.at + strlen("; "));
+    return (balancer_result_t){.reason = LOAD_BALANCER_SHARED,
+                               .message = arena_printf(p->arena, "each node shares%s%s",
+                                                       text_str(&granted), text_str(&refused))};
+}
+
+static bool has_node_addresses(const balancer_result_t *result) {
+    return streq(result->reason, LOAD_BALANCER_ON_NODES) ||
+           streq(result->reason, LOAD_BALANCER_SHARED);
 }
 
 static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Service *s) {
@@ -170,16 +224,10 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
                          "loadBalancerIP %.50s is not the address of a node; set a range that has "
                          "it with `troupe config set loadBalancer=RANGE`",
                          wish)};
-    const char *conflict = take_ports(p, s, "", !load_balancer_keeps_ports(p->arena, s));
-    if (conflict)
-        return (balancer_result_t){
-            "PortInUse", arena_printf(p->arena,
-                                      "%s; choose another port, or give each service an address "
-                                      "with `troupe config set loadBalancer=RANGE`",
-                                      conflict)};
-    balancer_result_t result = {LOAD_BALANCER_ON_NODES, load_balancer_ports_message(p->arena, s),
-                                ARENA_ARRAY(p->arena, const char *,
-                                            BALANCER_NODE_ADDRESSES_MAX + 1)};
+    balancer_result_t result =
+        load_balancer_is_of_gateway(s) ? grant_shared_ports(p, s) : grant_ports(p, s);
+    if (!has_node_addresses(&result)) return result;
+    result.ips = ARENA_ARRAY(p->arena, const char *, BALANCER_NODE_ADDRESSES_MAX + 1);
     for (size_t i = 0; i < view->nodes_len && result.ips_len < BALANCER_NODE_ADDRESSES_MAX; i++) {
         const balancer_candidate_t *node = &view->nodes[i];
         if (only ? only != node : !can_serve(view, s, node)) continue;
@@ -409,7 +457,7 @@ static Core__LoadBalancerStatus *addresses_of(arena_t *arena, const balancer_res
         Core__LoadBalancerIngress *one =
             MSG_NEW(arena, Core__LoadBalancerIngress, core__load_balancer_ingress__descriptor);
         one->ip = result->ips[i];
-        one->ipmode = streq(result->reason, LOAD_BALANCER_ON_NODES) ? "Proxy" : "VIP";
+        one->ipmode = has_node_addresses(result) ? "Proxy" : "VIP";
         all->ingress[all->n_ingress++] = one;
     }
     return all;
@@ -498,10 +546,12 @@ static void add_action(const balancer_planner_t *p, const Core__Service *s,
 
 // ---- all services -------------------------------------------------------------------------------
 
-// A service without a class is left to a controller that has already given it an address.
+// A service without a class is left to a controller that has already given it an address. One
+// with the label of Gateways waits for its mark.
 static bool is_ours(const balancer_view_t *view, const Core__Service *s) {
     if (!view->settings.has_load_balancer || !streq(or_empty(s->spec->type), "LoadBalancer"))
         return false;
+    if (load_balancer_has_gateway_label(s) && !load_balancer_is_of_gateway(s)) return false;
     if (s->spec->loadbalancerclass) return streq(s->spec->loadbalancerclass, LOAD_BALANCER_CLASS);
     return load_balancer_condition(s) || !ingress_len(s);
 }

@@ -28,7 +28,7 @@ static const follow_t follows[] = {
 // An object that the last plan has asked for. It may be missing.
 typedef struct {
     uint64_t pass;
-    int64_t revision; // of the texts
+    int64_t revision; // that `id` and `text` were read from
     char id[SERVER_PAIR_ID_BYTES];
     char *text; // owned; the problem of a Secret, or the certificates of a ConfigMap
 } gateway_api_input_t;
@@ -43,6 +43,7 @@ typedef struct {
 typedef struct {
     const kind_t *kind; // NULL: there is nothing to write
     write_verb_t verb;
+    bool is_status;
     char *ns, *name, *json; // owned
     int64_t revision;
 } gateway_api_write_t;
@@ -60,7 +61,8 @@ static const char *input_key(controller_t *c, const kind_t *kind, const char *ke
 }
 
 static bool is_own_service(const record_t *r) {
-    return r && load_balancer_is_of_gateway(RECORD_AS(Core__Service, r));
+    return r && (load_balancer_is_of_gateway(RECORD_AS(Core__Service, r)) ||
+                 load_balancer_has_gateway_label(RECORD_AS(Core__Service, r)));
 }
 
 static void on_any(void *arg, const kind_t *kind, const record_t *was, const record_t *is) {
@@ -180,30 +182,36 @@ static void forget(void *memory) {
     *w = (gateway_api_write_t){0};
 }
 
-static void note(controller_t *c, const kind_t *kind, write_verb_t verb, const char *ns,
-                 const char *name, const char *json) {
+// `json` NULL: there is nothing to write, and the result is NULL.
+static gateway_api_write_t *note(controller_t *c, const kind_t *kind, write_verb_t verb,
+                                 const char *ns, const char *name, const char *json) {
     const char *key = arena_printf(controller_arena(c), "%s:%s/%s", kind->name, ns, name);
     controller_forget(c, key);
-    if (!json) return;
+    if (!json) return NULL;
     const record_t *r = informer_get(controller_informer_of(c, kind), ns, name);
-    *(gateway_api_write_t *)controller_memory(c, key) =
-        (gateway_api_write_t){.kind = kind,
-                              .verb = verb,
-                              .ns = str_dup(ns),
-                              .name = str_dup(name),
-                              .json = str_dup(json),
-                              .revision = r ? r->revision : 0};
     controller_touch(c, key);
+    gateway_api_write_t *w = controller_memory(c, key);
+    *w = (gateway_api_write_t){.kind = kind,
+                               .verb = verb,
+                               .ns = str_dup(ns),
+                               .name = str_dup(name),
+                               .json = str_dup(json),
+                               .revision = r ? r->revision : 0};
+    return w;
+}
+
+static void note_status_of(controller_t *c, const kind_t *kind, const char *ns, const char *name,
+                           const char *patch) {
+    gateway_api_write_t *w = note(c, kind, WRITE_PATCH, ns, name, patch);
+    if (w) w->is_status = true;
 }
 
 static void note_status(controller_t *c, const gateway_api_object_t *object, const char *patch) {
-    note(c, find_kind(c, object->kind), WRITE_PATCH, object->ns, object->name, patch);
+    note_status_of(c, find_kind(c, object->kind), object->ns, object->name, patch);
 }
 
-static void note_statuses(controller_t *c, const gateway_api_plan_t *plan) {
+static void note_statuses(controller_t *c, const gateway_api_plan_t *plan, const char *now) {
     CLEANUP(arena_done) arena_t scratch = {0};
-    char now[TIME_TEXT_MAX];
-    rfc3339_print(actor_wall_ms(controller_actor(c)) / 1000, 0, 0, now);
     for (size_t i = 0; i < plan->classes.len; i++)
         note_status(c, &plan->classes.at[i].object,
                     gateway_api_status_of_class(&scratch, &plan->classes.at[i], now));
@@ -219,19 +227,30 @@ static void note_statuses(controller_t *c, const gateway_api_plan_t *plan) {
     }
 }
 
-// A Gateway that is no longer accepted keeps its Service, and so its address. The garbage collector
-// deletes the Service of a deleted one.
-static void note_services(controller_t *c, const gateway_api_plan_t *plan) {
+// A Gateway that is no longer accepted keeps its Service, and so its address. A Service gets its
+// mark only when it is as the Gateway wants it.
+static void note_service(controller_t *c, const gateway_api_plan_t *plan,
+                         const gateway_api_parent_t *gateway, const char *now) {
+    arena_t *arena = controller_arena(c);
+    const char *ns = gateway->object.ns, *name = gateway->service_name;
+    const bool waits = gateway->refusal.reason || gateway->is_name_taken ||
+                       object_meta_read(gateway->object.message)->deletiontimestamp;
+    const char *json = waits ? NULL : gateway_api_status_service(arena, plan, gateway);
+    if (waits || json)
+        note(c, &service_kind, gateway->service ? WRITE_PATCH : WRITE_CREATE, ns, name, json);
+    else
+        note_status_of(c, &service_kind, ns, name, gateway_api_status_mark(arena, gateway, now));
+}
+
+// The garbage collector deletes the Service of a deleted Gateway.
+static void note_services(controller_t *c, const gateway_api_plan_t *plan, const char *now) {
     CLEANUP(map_done) map_t own = {0};
     for (size_t i = 0; i < plan->parents.len; i++) {
         const gateway_api_parent_t *gateway = plan->parents.at[i];
         const Meta__ObjectMeta *meta = object_meta_read(gateway->object.message);
         if (gateway != gateway->gateway) continue;
         map_put(&own, or_empty(meta->uid), &own);
-        bool waits = gateway->refusal.reason || gateway->is_name_taken || meta->deletiontimestamp;
-        note(c, &service_kind, gateway->service ? WRITE_PATCH : WRITE_CREATE, gateway->object.ns,
-             gateway->service_name,
-             waits ? NULL : gateway_api_status_service(controller_arena(c), plan, gateway));
+        note_service(c, plan, gateway, now);
     }
     const kind_t *kind = find_kind(c, GATEWAY_API_GATEWAYS);
     records_t all = controller_by(c, SERVICES, load_balancer_index, LOAD_BALANCER_INDEX_KEY);
@@ -286,9 +305,11 @@ static void note_map(controller_t *c, const gateway_api_view_t *view,
     arena_t *arena = controller_arena(c);
     const Core__ConfigMap *now =
         use_object(c, CONFIGMAPS, GATEWAY_API_NAMESPACE "/" GATEWAY_API_MAP);
-    if (!plan->parents.len || !view->is_on)
-        return note(c, &configmap_kind, WRITE_DELETE, GATEWAY_API_NAMESPACE, GATEWAY_API_MAP,
-                    now ? "" : NULL);
+    if (!plan->parents.len || !view->is_on) {
+        note(c, &configmap_kind, WRITE_DELETE, GATEWAY_API_NAMESPACE, GATEWAY_API_MAP,
+             now ? "" : NULL);
+        return;
+    }
     node_t *data = wanted_data(c, view, plan);
     bool is_same = now && now->n_data == node_len(data);
     for (size_t i = 0; is_same && i < now->n_data; i++)
@@ -317,8 +338,10 @@ static void sync_all(controller_t *c) {
     CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = gateway_api_plan(&arena, &view);
     note_class(c, &view);
     note_map(c, &view, &plan);
-    note_services(c, &plan);
-    note_statuses(c, &plan);
+    char now[TIME_TEXT_MAX];
+    rfc3339_print(actor_wall_ms(controller_actor(c)) / 1000, 0, 0, now);
+    note_services(c, &plan, now);
+    note_statuses(c, &plan, now);
     forget_unused(self);
     controller_rest(c, CONTROLLER_REST_MS + (int64_t)plan.routes.len / ROUTES_PER_REST_MS);
 }
@@ -347,8 +370,8 @@ static void sync(controller_t *c, const char *key) {
         w->kind ? informer_get(controller_informer_of(c, w->kind), w->ns, w->name) : NULL;
     if (!w->kind || w->revision != (r ? r->revision : 0)) return controller_forget(c, key);
     if (w->verb == WRITE_PATCH)
-        controller_patch(c, w->kind, w->ns, w->name, kind_is_custom(w->kind) ? "status" : "",
-                         w->json, w->revision);
+        controller_patch(c, w->kind, w->ns, w->name, w->is_status ? "status" : "", w->json,
+                         w->revision);
     else if (w->verb == WRITE_DELETE && r)
         controller_delete(c, w->kind, w->ns, w->name, &(api_delete_options_t){.uid = r->uid});
     else

@@ -121,7 +121,8 @@ static void add_listener(gateway_api_writer_t *w, const gateway_api_listener_t *
     if (!has_conflict && (l->refusal.reason || l->lacks_certificate))
         idle = (gateway_api_fault_t){"Invalid", either(l->refusal, l->unresolved).message};
     else if (!has_conflict && (!l->is_open || l->parent->gateway->unassigned.reason))
-        idle = (gateway_api_fault_t){"Pending", "the Gateway has no address for this port"};
+        idle = (gateway_api_fault_t){"Pending", l->closed_cause ? l->closed_cause
+                                                                : "the Gateway has no address"};
     json_addf(&w->out, ",{'name':'%s','attachedRoutes':%zu,'supportedKinds':[", l->name,
               l->routes_len);
     for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++)
@@ -269,7 +270,8 @@ const char *gateway_api_status_service(arena_t *arena, const gateway_api_plan_t 
     json_addf(&out, "{'spec':{'type':'LoadBalancer','loadBalancerClass':'" LOAD_BALANCER_CLASS "',"
                     "'allocateLoadBalancerNodePorts':false,'ipFamilyPolicy':'PreferDualStack',"
                     "'ports':[");
-    if (add_ports(&out, plan, gateway) && load_balancer_is_of_gateway(now) &&
+    if (add_ports(&out, plan, gateway) && load_balancer_has_gateway_label(now) &&
+        streq(or_empty(now->spec->loadbalancerclass), LOAD_BALANCER_CLASS) &&
         streq(or_empty(now->spec->loadbalancerip), gateway->wanted_address) &&
         streq(or_empty(object_annotation(&now->base, HASH_KEY)), hash))
         return NULL;
@@ -284,4 +286,14 @@ const char *gateway_api_status_service(arena_t *arena, const gateway_api_plan_t 
               gateway->wanted_address, object->ns, gateway->service_name, json_of(arena, labels),
               json_of(arena, annotations), object->name, object_meta_read(object->message)->uid);
     return out.at;
+}
+
+const char *gateway_api_status_mark(arena_t *arena, const gateway_api_parent_t *gateway,
+                                    const char *now) {
+    if (load_balancer_is_of_gateway(gateway->service)) return NULL;
+    return json_printf(arena,
+                       "{'status':{'conditions':[{'type':'" LOAD_BALANCER_GATEWAY_MARK "',"
+                       "'status':'True','reason':'Accepted','lastTransitionTime':'%s',"
+                       "'message':'it has the address of Gateway %s'}]}}",
+                       now, gateway->object.name);
 }

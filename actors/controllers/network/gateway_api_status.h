@@ -15,3 +15,6 @@ const char *gateway_api_status_of_links(arena_t *arena, const gateway_api_result
 // Returns the Gateway's Service if it has none, else a patch. The Gateway must be accepted.
 const char *gateway_api_status_service(arena_t *arena, const gateway_api_plan_t *plan,
                                        const gateway_api_parent_t *gateway);
+// Returns a patch for the status of that Service, which must exist (load_balancer.h).
+const char *gateway_api_status_mark(arena_t *arena, const gateway_api_parent_t *gateway,
+                                    const char *now);

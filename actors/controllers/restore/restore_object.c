@@ -73,10 +73,11 @@ static void drop_status_managers(Meta__ObjectMeta *meta) {
 
 // The creation drops the status, which has the addresses of a load balancer.
 static void keep_balancer_addresses(arena_t *arena, Core__Service *service, bool is_copy) {
-    const Core__LoadBalancerStatus *had =
-        !is_copy && load_balancer_condition(service) && !load_balancer_is_on_nodes(service)
-            ? service->status->loadbalancer
-            : NULL;
+    const Core__LoadBalancerStatus *had = !is_copy && load_balancer_condition(service) &&
+                                                  !load_balancer_is_on_nodes(service) &&
+                                                  !load_balancer_is_shared(service)
+                                              ? service->status->loadbalancer
+                                              : NULL;
     text_t list = {.arena = arena};
     for (size_t i = 0; had && i < had->n_ingress; i++)
         text_addf(&list, "%s%s", i ? "," : "", or_empty(had->ingress[i]->ip));

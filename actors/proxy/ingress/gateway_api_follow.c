@@ -1,9 +1,11 @@
 #include "actors/proxy/ingress/gateway_api_follow.h"
 #include "runtime/api/custom.h"
+#include "runtime/base/log.h"
 #include "runtime/client/load_balancer.h"
 #include "runtime/client/records.h"
 
 enum { PUBLISHED = GATEWAY_API_KINDS, NAMESPACES };
+enum { REFUSED_WAIT_MS = 10 * 1000 };
 
 // ---- changes ------------------------------------------------------------------------------------
 
@@ -93,18 +95,34 @@ static void follow_kinds(gateway_api_follow_t *self, actor_t *me) {
     }
 }
 
-bool gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me) {
+static gateway_api_follow_state_t find_state(gateway_api_follow_t *self, actor_t *me) {
+    const informer_t *refused = NULL;
+    bool is_synced = true;
+    for (size_t i = 0; i < GATEWAY_API_FOLLOW_TAGS; i++) {
+        if (!self->informers[i] || informer_is_synced(self->informers[i])) continue;
+        is_synced = false;
+        if (informer_is_refused(self->informers[i])) refused = self->informers[i];
+    }
+    if (is_synced) self->give_up_ms = 0;
+    if (is_synced) return GATEWAY_API_FOLLOW_READY;
+    if (refused && !self->give_up_ms) self->give_up_ms = actor_now_ms(me) + REFUSED_WAIT_MS;
+    if (!self->give_up_ms || actor_now_ms(me) < self->give_up_ms) return GATEWAY_API_FOLLOW_WAITING;
+    if (refused && self->state != GATEWAY_API_FOLLOW_NONE)
+        log_warn(actor_address(me),
+                 "this node serves no Gateway, because it cannot list %s; check their definition",
+                 informer_kind(refused)->plural);
+    return GATEWAY_API_FOLLOW_NONE;
+}
+
+void gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me) {
     begin_watch(self, me, PUBLISHED,
                 (informer_spec_t){.kind = &configmap_kind,
                                   .namespace_ = GATEWAY_API_NAMESPACE,
                                   .field_selector = "metadata.name=" GATEWAY_API_MAP});
     begin_watch(self, me, NAMESPACES, (informer_spec_t){.kind = &namespace_kind, .shared = true});
     follow_kinds(self, me);
-    // Masters of an earlier release refuse the ConfigMap. The Ingresses must not wait for them.
-    if (informer_is_refused(self->informers[PUBLISHED])) return true;
-    for (size_t i = 0; i < GATEWAY_API_FOLLOW_TAGS; i++)
-        if (self->informers[i] && !informer_is_synced(self->informers[i])) return false;
-    return true;
+    self->state = find_state(self, me);
+    self->is_dirty |= self->state != GATEWAY_API_FOLLOW_READY; // an empty list calls no subscriber
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
@@ -124,6 +142,8 @@ void gateway_api_follow_stop(gateway_api_follow_t *self, actor_t *me) {
     self->has_new_list |= self->informers[PUBLISHED] != NULL;
     for (size_t i = 0; i < GATEWAY_API_FOLLOW_TAGS; i++) end_watch(self, me, i);
     drop_plan(self);
+    self->state = GATEWAY_API_FOLLOW_NONE;
+    self->give_up_ms = 0;
 }
 
 static const Core__Service *find_service(void *arg, const char *key) {
@@ -146,10 +166,10 @@ static const char *secret_problem(void *arg, const char *key) {
 
 const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
                                                   const network_settings_t *settings) {
-    bool is_dirty = self->is_dirty;
+    if (!self->informers[PUBLISHED]) self->is_dirty = false;
+    if (self->state != GATEWAY_API_FOLLOW_READY) return NULL;
+    if (!self->is_dirty) return &self->plan;
     self->is_dirty = false;
-    if (!self->informers[PUBLISHED]) return NULL;
-    if (!is_dirty) return &self->plan;
     drop_plan(self);
     gateway_api_view_t view = {.is_on = true,
                                .has_pool = settings->pool.len,

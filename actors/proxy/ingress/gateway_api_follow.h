@@ -8,6 +8,12 @@
 
 enum { GATEWAY_API_FOLLOW_TAGS = GATEWAY_API_KINDS + 2, GATEWAY_API_VERSION_BYTES = 64 };
 
+typedef enum {
+    GATEWAY_API_FOLLOW_NONE, // there are no Gateways, or a kind cannot be listed
+    GATEWAY_API_FOLLOW_WAITING,
+    GATEWAY_API_FOLLOW_READY,
+} gateway_api_follow_state_t;
+
 typedef struct {
     // The owner sets these.
     uint64_t tag; // the first of its tags
@@ -18,6 +24,8 @@ typedef struct {
     informer_t *informers[GATEWAY_API_FOLLOW_TAGS]; // the kinds, the ConfigMap, the Namespaces
     kind_t kinds[GATEWAY_API_KINDS];
     char versions[GATEWAY_API_KINDS][GATEWAY_API_VERSION_BYTES];
+    gateway_api_follow_state_t state;
+    int64_t give_up_ms; // when the wait for a refused list ends; 0: none is refused
     arena_t arena;
     gateway_api_plan_t plan;
     map_t used; // key of a Service -> the record that the plan borrows from, or this struct
@@ -30,11 +38,12 @@ bool gateway_api_follow_handle(gateway_api_follow_t *self, actor_t *me, const me
 bool gateway_api_follow_timer(gateway_api_follow_t *self, actor_t *me, uint64_t tag);
 void gateway_api_follow_on_service(void *self, const record_t *was, const record_t *is);
 
-// Starts the watches. Returns false until they have all objects.
-bool gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me);
+// Starts the watches, and sets `state`. A plan without one kind could open what that kind protects.
+// So if a list stays refused, the node serves no Gateway, and goes on with its Ingresses.
+void gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me);
 // Ends them, and frees everything. It can be started again.
 void gateway_api_follow_stop(gateway_api_follow_t *self, actor_t *me);
 const Core__ConfigMap *gateway_api_follow_published(const gateway_api_follow_t *self); // or NULL
-// Returns NULL while it is stopped. Only what the plan has in its arena outlasts the round.
+// Returns NULL unless it is ready. Only what the plan has in its arena outlasts the round.
 const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
                                                   const network_settings_t *settings);

@@ -19,6 +19,8 @@ typedef struct {
 } haproxy_protocol_t;
 
 static haproxy_protocol_t protocol_of(const ingress_upstream_t *backend, int pod_port) {
+    if (backend->authority && backend->protocol == INGRESS_PROTOCOL_TCP)
+        return (haproxy_protocol_t){"-tls", " ssl"};
     if (backend->authority) return (haproxy_protocol_t){"-tls", " ssl alpn h2,http/1.1"};
     if (backend->protocol == INGRESS_PROTOCOL_H2C) return (haproxy_protocol_t){"-h2c", " proto h2"};
     if (backend->protocol == INGRESS_PROTOCOL_TLS ||

@@ -247,6 +247,11 @@ static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
     self->finding_hash = hash;
 }
 
+static void tell_new_ports(actor_t *me) {
+    const Node__NetworkChanged changed = NODE__NETWORK_CHANGED__INIT;
+    actor_tell(me, arena_printf(actor_arena(me), "proxy/%s", actor_name(me)), &changed.base);
+}
+
 static void report_rejected(actor_t *me, ingress_t *self) {
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     for (size_t i = 0; i < plan.served.len; i++) {
@@ -421,11 +426,14 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
 // Returns true if HAProxy is wanted, and all that it needs is known.
 static bool follow_wanted(actor_t *me, ingress_t *self) {
     const records_t balancers = informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY);
-    const bool has_gateways = load_balancer_has_gateway(balancers);
+    if (load_balancer_has_gateway(balancers))
+        gateway_api_follow_start(&self->gateways, me);
+    else
+        gateway_api_follow_stop(&self->gateways, me);
+    const bool has_gateways = self->gateways.state != GATEWAY_API_FOLLOW_NONE;
     self->has_ingresses =
         ingress_follow_has_served(actor_arena(me), self->ingresses, self->classes) &&
         !ingress_follow_port_owner(balancers);
-    if (!has_gateways) gateway_api_follow_stop(&self->gateways, me);
     if (!has_gateways && !self->has_ingresses) {
         remove_haproxy(me, self);
         return false;
@@ -433,8 +441,8 @@ static bool follow_wanted(actor_t *me, ingress_t *self) {
     // Without Gateways, only a start waits for a taken port.
     if (!has_gateways && closed_web_port(self)) remove_haproxy(me, self);
     follow_backends(me, self);
-    return (!has_gateways || gateway_api_follow_start(&self->gateways, me)) &&
-           informer_is_synced(self->slices) && informer_is_synced(self->list);
+    return self->gateways.state != GATEWAY_API_FOLLOW_WAITING && informer_is_synced(self->slices) &&
+           informer_is_synced(self->list);
 }
 
 static void settle(actor_t *me) {
@@ -458,9 +466,8 @@ static void settle(actor_t *me) {
         return;
     if (self->is_dirty || haproxy_sync_has_work(&self->haproxy)) {
         sync_haproxy(me, self);
-        // The proxy reads the ports when it gets a finding.
         if (listener_ports_note(&self->ports, actor_arena(me), &self->host.closed_ports))
-            self->finding_hash = 0;
+            tell_new_ports(me);
     }
     if (self->haproxy.problem_reason) report_problem(me, self);
     if (self->haproxy.pid && !self->haproxy.failures) tell_finding(me, self, closed_web_port(self));

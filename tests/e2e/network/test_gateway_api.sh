@@ -89,11 +89,17 @@ check_agreement
 
 apply <<< '{apiVersion: v1, kind: Service, metadata: {name: posing, labels: {service.kubernetes.io/service-proxy-name: troupe-gateway}},
     spec: {type: LoadBalancer, loadBalancerClass: troupe.io/load-balancer, selector: {app: echo}, ports: [{port: 80, targetPort: 8001}]}}'
-await 15 is 'shares 80/TCP' conditions service/posing
 ctl label service posing service.kubernetes.io/service-proxy-name- > /dev/null
-soon "a Service that has posed as a Gateway's keeps no port" PortInUse conditions service/posing
-check "and the Ingress goes on" is '^8002 ' fetch http://old/
+soon "a Service that has posed as a Gateway's gets no port" PortInUse conditions service/posing
+ctl patch service web-troupe -p '{"metadata":{"labels":null},"spec":{"selector":{"app":"none"}}}' > /dev/null
+check "nor does a changed one of a Gateway take the Ingresses' port" is '^8002 ' fetch http://old/
+ctl patch service posing --type=merge -p '{"spec":{"ports":[{"port":8090,"targetPort":8002}]}}' > /dev/null
+await 15 is 'serves 8090/TCP' conditions service/posing
+put Gateway partly 'gatewayClassName: troupe, listeners: [{name: a, port: 8090, protocol: HTTP}, {name: b, port: 8091, protocol: TLS, tls: {certificateRefs: [{name: listener}]}}]'
+soon "a listener names the Service that has its port" '^Programmed=False Pending .*8090/TCP is used by service default/posing' conditions gateway/partly '.listeners[0]'
+soon "and the other listener is served" '^Programmed=True' conditions gateway/partly '.listeners[1]'
 ctl delete service posing > /dev/null
+soon "the port is served when it is free" ' 404$' fetch http://any:8090/
 
 # ---- changes ----------------------------------------------------------------------------------------------
 before=$(haproxy_pid)
@@ -141,7 +147,10 @@ policy pod; route secure "{$(to 8443)}"
 soon "a policy without its authority fails" ' 500$' fetch http://secure/
 ctl create configmap authority --from-file=ca.crt="$WORK/pod.crt" > /dev/null
 soon "with it the pod gets TLS" '^8443 .* 200$' fetch http://secure/
+put TLSRoute ended "parentRefs: [{name: partly}], rules: [{$(to 8443)}]"
+soon "also behind a listener that ends TLS" '^8443 .* 200$' fetch https://listener:8091/
 check_agreement
+ctl delete gateway partly > /dev/null
 policy other
 soon "but not under another name" ' 503$' fetch http://secure/
 
@@ -153,8 +162,21 @@ route taken "{$(to 8001)}" taken
 soon "a port that a program has delays no other" '^8001 ' fetch http://taken:8082/
 soon "and gives an event" 'node w1 does not serve port 8081' ctl get events
 await 15 test -e "$WORK/w1/run/ingress-port-taken"
+kill_actors w1
+route later "{$(to 8002)}"
+soon "after a restart, port 80 does not wait with it" '^8002 ' fetch http://later/
 kill "$squatter"; rm "$WORK/w1/run/ingress-port-taken"
 soon "it is served when the program has gone and the wait is ended" '^8001 ' fetch http://taken:8081/
+
+serve_kind() { ctl patch crd tcproutes.gateway.networking.k8s.io --type=json -p "[{\"op\":\"replace\",\"path\":\"/spec/versions/0/served\",\"value\":$1}]" > /dev/null; }
+serve_kind false
+kill_actors w1
+apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: meanwhile}, spec: {
+    rules: [{host: meanwhile, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
+check "a kind that cannot be listed stops no Ingress" until_true 30 is '^8002 ' fetch http://meanwhile/
+serve_kind true
+check "and the Gateways return with it" until_true 30 is '^8001 ' fetch http://shop/
+ctl delete ingress meanwhile > /dev/null
 
 # ---- with a range ---------------------------------------------------------------------------------------
 address_of() { ctl get gateway "$1" -o jsonpath='{.status.addresses[*].value}'; }
@@ -192,7 +214,10 @@ check_agreement
 put Gateway second 'gatewayClassName: other, listeners: [{name: http, port: 80, protocol: HTTP}]'
 soon "a Gateway that changes its class loses its Service" NotFound ctl get service second-troupe
 soon "and its routes their status" '^\[\]$' ctl get httproute other -o jsonpath='{.status.parents}'
-ctl delete ingress old > /dev/null
 gateway_api_definitions | ctl delete -f - > /dev/null
-soon "without the definitions HAProxy ends" '^0$' on w1 pgrep -cx haproxy
+AT=${IP_OF[w1]}
+soon "without the definitions the ports of Gateways close" '^0$' on w1 sh -c 'ss -ltn | grep -c ":8080 "'
+soon "and the Ingress goes on" '^8002 .* 200$' fetch https://old/
+ctl delete ingress old > /dev/null
+soon "without it HAProxy ends" '^0$' on w1 pgrep -cx haproxy
 soon "and the ConfigMap is gone" NotFound ctl get -n kube-system configmap troupe-gateway-api

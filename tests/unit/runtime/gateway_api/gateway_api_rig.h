@@ -29,13 +29,13 @@ static const Core__Service *rig_find_service(void *arena, const char *key) {
         return build(
             arena, &core__service__descriptor,
             "metadata.ownerReferences[0].uid=g; metadata.ownerReferences[0].controller=true;"
-            "metadata.labels[service.kubernetes.io/service-proxy-name]=troupe-gateway;"
             "spec.type=LoadBalancer; spec.loadBalancerClass=troupe.io/load-balancer;"
             "spec.ports[0].port=80; spec.ports[1].port=443;"
             "status.loadBalancer.ingress[0].ip=10.0.0.1; status.conditions[0].status=True;"
             "status.conditions[0].type=troupe.io/LoadBalancer;"
-            "status.conditions[0].reason=NodeAddresses;"
-            "status.conditions[0].message=each node shares 80/TCP 443/TCP");
+            "status.conditions[0].reason=SharedNodeAddresses;"
+            "status.conditions[0].message=each node shares 80/TCP 443/TCP;"
+            "status.conditions[1].type=troupe.io/Gateway");
     if (!streq(name, "web") && !streq(name, "db")) return NULL;
     return build(arena, &core__service__descriptor,
                  arena_printf(arena,

@@ -221,6 +221,57 @@ Test(gateway_api_plan, a_policy_that_is_not_usable_closes_its_backend)
                 "a|| to,1,d_web_80_http\n");
 }
 
+#define TLS_LISTENER(name, mode)                                                       \
+    "{name: " name ", hostname: " name ", port: 443, protocol: TLS, tls: {mode: " mode \
+    ", certificateRefs: [{name: good}]}},"
+
+Test(gateway_api_plan, a_policy_applies_to_a_tls_route_only_where_tls_ends)
+{
+    expect_plan(CLASS GATEWAY("g", TLS_LISTENER("a", "Terminate") TLS_LISTENER("b", "Passthrough"),
+                              "")
+                    GATEWAY_API_OBJECT("TLSRoute", "d", "r",
+                                       "spec: {parentRefs: [{name: g}], rules: [{" TO(80) "}]}")
+                        POLICY("p", "", AUTHORITY("bad")),
+                "p NoValidCACertificate\np unresolved InvalidCACertificateRef\n"
+                "a|a| to,1,\nb|b| to,1,d_web_80_tcp\n");
+}
+
+Test(gateway_api_plan, a_namespace_that_needs_too_many_checks_delays_no_other)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t listeners = {.arena = &arena}, hosts = {.arena = &arena}, yaml = {.arena = &arena};
+    for (int i = 0; i < 64; i++)
+        text_addf(&listeners,
+                  LISTENER("l%d", "hostname: l%d, allowedRoutes: {namespaces: {from: All}}"), i, i);
+    for (int i = 0; i < 1000; i++) text_addf(&hosts, "h%d,", i);
+    text_addf(&yaml, CLASS GATEWAY("g", "%s", ""), listeners.at);
+    for (int i = 0; i < 33; i++)
+        text_addf(&yaml, ROUTE("e", "r%d", "hostnames: [%s]"), i, hosts.at);
+    text_add(&yaml, ROUTE("d", "small", ""));
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan(&arena, yaml.at);
+    cr_expect_str_eq(plan.routes.at[31].links->refusal.reason, "NoMatchingListenerHostname");
+    cr_expect_str_eq(plan.routes.at[32].links->refusal.reason, "ShareExceeded");
+    cr_expect_null(plan.routes.at[33].links->refusal.reason);
+}
+
+// 250 hosts, 250 matches and 40 KB of actions would give 2.5 GB.
+Test(gateway_api_plan, a_route_is_not_expanded_before_it_has_room)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t hosts = {.arena = &arena}, paths = {.arena = &arena};
+    for (int i = 0; i < 250; i++) {
+        text_addf(&hosts, "h%d,", i);
+        text_addf(&paths, "{path: {value: /%d}},", i);
+    }
+    const char *yaml = arena_printf(
+        &arena,
+        WEB ROUTE("d", "r", "hostnames: [%s], rules: [{matches: [%s], " SET("a", "a%040000d") "}]"),
+        hosts.at, paths.at, 0);
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan(&arena, yaml);
+    cr_expect_str_eq(plan.routes.at[0].refusal.reason, "ShareExceeded");
+    cr_expect_lt(arena.used, 2 << 20);
+}
+
 Test(gateway_api_plan, the_namespace_that_exceeds_its_share_pays)
 {
     CLEANUP(arena_done) arena_t arena = {0};

@@ -91,6 +91,36 @@ Test(balancer_plan, a_service_has_the_addresses_of_the_nodes_that_can_serve_it)
     EXPECT_PLAN("web: 10.9.0.3\n");
 }
 
+#define GATEWAY_LABEL "metadata.labels[service.kubernetes.io/service-proxy-name]=troupe-gateway;"
+#define GATEWAY_MARK  "status.conditions[0].type=troupe.io/Gateway;"
+
+Test(balancer_plan, only_a_marked_service_shares_ports_with_the_ingresses)
+{
+    world.view.nodes_len = 1;
+    world.view.has_ingresses = true;
+    add("posing", GATEWAY_LABEL);
+    Core__Service *marked = add("marked", GATEWAY_LABEL GATEWAY_MARK);
+    EXPECT_PLAN("marked: 10.0.0.1 (each node shares 80/TCP)\n");
+    marked->metadata->n_labels = 0;
+    EXPECT_PLAN("");
+    cr_expect(!load_balancer_is_on_nodes(marked) && !load_balancer_has_web_port(marked));
+}
+
+Test(balancer_plan, a_gateway_gets_and_keeps_its_free_ports)
+{
+    world.view.nodes_len = 1;
+    Core__Service *old = add("old", "");
+    Core__Service *gateway = add("gateway", GATEWAY_MARK "spec.ports[1].port=81");
+    apply();
+    cr_expect_str_eq(load_balancer_condition(gateway)->message,
+                     "each node shares 81/TCP; port 80/TCP is used by service d/old");
+    cr_expect(load_balancer_shares_port(gateway, "81/TCP"));
+    cr_expect_not(load_balancer_shares_port(gateway, "80/TCP"));
+    old->spec->ports[0]->port = 81;
+    EXPECT_PLAN("old: (port 81/TCP is used by a Gateway)\n"
+                "gateway: 10.0.0.1 (each node shares 80/TCP 81/TCP)\n");
+}
+
 Test(balancer_plan, a_port_stays_with_the_service_that_has_it)
 {
     world.view.nodes_len = 1;

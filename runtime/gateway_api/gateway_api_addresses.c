@@ -1,0 +1,115 @@
+// gateway_api_addresses - finds the Service of each Gateway, and opens listeners at its addresses.
+#include "runtime/api/check.h"
+#include "runtime/api/kinds/core/service_ranges.h"
+#include "runtime/client/load_balancer.h"
+#include "runtime/format/ip.h"
+#include "runtime/gateway_api/gateway_api_inner.h"
+
+// ---- the Service --------------------------------------------------------------------------------
+
+static void read_wanted_address(gateway_api_planner_t *p, gateway_api_parent_t *gateway) {
+    gateway->wanted_address = "";
+    GATEWAY_API_EACH(one, gateway->spec, "addresses") {
+        const char *value = gateway_api_text(one, "value", "");
+        if (!streq(gateway_api_text(one, "type", "IPAddress"), "IPAddress") ||
+            (*value && !ip_parse(value).family))
+            gateway_api_fail(p, &gateway->refusal, "UnsupportedAddress",
+                             "an address must be an IP address");
+        else if (*value && *gateway->wanted_address)
+            gateway_api_fail(p, &gateway->unassigned, "AddressNotUsable",
+                             "a Gateway can ask for one address only");
+        else if (*value)
+            gateway->wanted_address = ip_print(p->arena, ip_parse(value));
+    }
+}
+
+static const Core__LoadBalancerStatus *addresses_of(const Core__Service *service) {
+    static const Core__LoadBalancerStatus none = CORE__LOAD_BALANCER_STATUS__INIT;
+    const Core__ServiceStatus *status = service ? service->status : NULL;
+    return status && status->loadbalancer ? status->loadbalancer : &none;
+}
+
+static void find_service(gateway_api_planner_t *p, gateway_api_parent_t *gateway) {
+    const gateway_api_object_t *object = &gateway->object;
+    gateway->service_name = arena_printf(p->arena, "%s-troupe", object->name);
+    if (!rule_holds(rule_dns1035_label, gateway->service_name))
+        gateway->service_name =
+            arena_printf(p->arena, "troupe-%s", gateway_api_hash(p->arena, object->name));
+    const char *key = arena_printf(&p->scratch, "%s/%s", object->ns, gateway->service_name);
+    const Core__Service *service = p->view->find_service(p->view->arg, key);
+    const Meta__OwnerReference *owner = service ? object_controller(&service->base) : NULL;
+    if (owner && streq(or_empty(owner->uid), or_empty(object_meta_read(object->message)->uid)))
+        gateway->service = service;
+    gateway->is_name_taken = service && !gateway->service;
+    if (gateway->service && service_ranges_of(&p->scratch, service).len)
+        gateway_api_fail(p, &gateway->unassigned, "Invalid",
+                         "Troupe cannot limit the clients of a Gateway; remove the source ranges "
+                         "of Service %s",
+                         key);
+    const Meta__Condition *state = gateway->service ? load_balancer_condition(service) : NULL;
+    const char *wanted = gateway->wanted_address;
+    bool has_address = false;
+    for (size_t i = 0; state && i < addresses_of(service)->n_ingress; i++)
+        has_address |= !*wanted || streq(or_empty(addresses_of(service)->ingress[i]->ip), wanted);
+    if (has_address && (load_balancer_is_shared(service) || *load_balancer_announcer(service)))
+        return;
+    const char *cause = gateway->is_name_taken ? "it belongs to something else; delete it"
+                        : !state ? "it has no address yet; the setting loadBalancer must not be off"
+                        : streq(or_empty(state->status), "True") ? "no node can serve it"
+                                                                 : or_empty(state->message);
+    gateway_api_fail(p, &gateway->unassigned,
+                     *wanted && state ? "AddressNotUsable" : "AddressNotAssigned", "Service %s: %s",
+                     key, cause);
+}
+
+void gateway_api_read_addresses(gateway_api_planner_t *p, gateway_api_parent_t *gateway) {
+    read_wanted_address(p, gateway);
+    find_service(p, gateway);
+}
+
+// ---- sites --------------------------------------------------------------------------------------
+
+static void add_row(gateway_api_planner_t *p, map_t *keys, const char *key, const char *value) {
+    if (!map_put(keys, key, keys))
+        vec_push(&p->plan.rows, ((gateway_api_row_t){.key = key, .value = value}));
+}
+
+static void open_site(gateway_api_planner_t *p, gateway_api_listener_t *l, const char *address,
+                      map_t *keys) {
+    const char *site = arena_printf(p->arena, "%s:%d", address, l->port);
+    l->is_open = true;
+    add_row(p, keys, site, gateway_api_modes[l->mode].site);
+    add_row(p, keys, arena_printf(p->arena, "%s|%s", site, l->host),
+            arena_printf(p->arena, "%s,%s", l->id,
+                         l->lacks_certificate ? "closed" : gateway_api_modes[l->mode].name));
+}
+
+// A listener is served only at a port that the load balancer has given to its Gateway.
+static void open_listener(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {
+    const Core__Service *service = l->parent->gateway->service;
+    if (!service || !load_balancer_is_of_gateway(service) ||
+        service_ranges_of(&p->scratch, service).len)
+        return;
+    if (!p->view->has_pool) {
+        const Meta__Condition *state = load_balancer_condition(service);
+        if (load_balancer_shares_port(service, load_balancer_port_name(&p->scratch, l->port, "")))
+            open_site(p, l, "*", keys);
+        else if (state)
+            l->closed_cause = or_empty(state->message);
+        return;
+    }
+    if (load_balancer_is_shared(service) || load_balancer_is_on_nodes(service)) return;
+    bool has_port = false;
+    for (size_t i = 0; i < service->spec->n_ports; i++)
+        has_port |= service->spec->ports[i]->port == l->port;
+    for (size_t i = 0; has_port && i < addresses_of(service)->n_ingress; i++) {
+        ip_t ip = ip_parse(addresses_of(service)->ingress[i]->ip);
+        if (ip.family) open_site(p, l, ip_print(p->arena, ip), keys);
+    }
+}
+
+void gateway_api_open_listeners(gateway_api_planner_t *p) {
+    CLEANUP(map_done) map_t keys = {0};
+    for (size_t i = 0; i < p->plan.listeners.len; i++)
+        open_listener(p, p->plan.listeners.at[i], &keys);
+}
