@@ -14,9 +14,12 @@
 // ignored.
 #pragma once
 
-// Makes a link to `target` at `path`, or a folder if `target` is empty.
+// Makes a link to `target` at `path`, or a folder if `target` is empty. A folder of a former
+// cluster at `path` is called PATH.former while the link exists.
 void pod_links_put(const char *path, const char *target);
-// Removes the links and the empty folders of ROOT/pods/UID. It enters no volume of a driver.
+// Removes the links and the empty folders of ROOT/pods/UID. It changes no volume of a driver.
+// The pod has ended, so its emptyDir volumes from a former cluster are deleted, as in Kubernetes.
 void pod_links_remove(const char *folder);
-// Does that for each pod that has a folder in DATA/pods. The others belong to another kubelet.
+// Removes the links of each pod that has a folder in DATA/pods, and deletes no data. The other pods
+// belong to another kubelet.
 void pod_links_remove_all(const char *data_dir, const char *root_dir);

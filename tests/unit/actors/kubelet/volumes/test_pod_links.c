@@ -59,3 +59,40 @@ Test(pod_links, a_folder_of_a_former_cluster_makes_way)
     cr_expect_not(access(AT(VOLUME("empty-dir/a.former/file")), F_OK));
     host_remove_folder(dir);
 }
+
+Test(pod_links, only_the_former_empty_dir_of_an_ended_pod_is_deleted)
+{
+    static const char *const volumes[] = {VOLUME("empty-dir/a"), VOLUME("local-volume/b"),
+                                          VOLUME("csi/c/mount")};
+    CLEANUP(arena_done) arena_t arena = {0};
+    char dir[] = "/tmp/troupe-links-XXXXXX";
+    cr_assert_not_null(mkdtemp(dir));
+    cr_assert_not(fs_make_dirs(AT("data/pods/u"), 0700, NULL));
+    for (size_t i = 0; i < LENGTH_OF(volumes); i++)
+        cr_assert_not(fs_make_dirs(arena_printf(&arena, "%s/file", AT(volumes[i])), 0700, NULL));
+    for (int has_ended = 0; has_ended < 2; has_ended++) {
+        for (size_t i = 0; i < LENGTH_OF(volumes); i++) pod_links_put(AT(volumes[i]), "/new");
+        has_ended ? pod_links_remove(AT("root/pods/u"))
+                  : pod_links_remove_all(AT("data"), AT("root"));
+        for (size_t i = 0; i < LENGTH_OF(volumes); i++) {
+            const char *path = AT(volumes[i]);
+            cr_expect(fs_is_missing(arena_printf(&arena, "%s.former", path)), "%s", path);
+            cr_expect_eq(fs_is_missing(arena_printf(&arena, "%s/file", path)), has_ended && !i,
+                         "%s", path);
+        }
+    }
+    host_remove_folder(dir);
+}
+
+Test(pod_links, the_link_of_a_driver_stays)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    char dir[] = "/tmp/troupe-links-XXXXXX";
+    cr_assert_not_null(mkdtemp(dir));
+    cr_assert_not(fs_make_dirs(AT(VOLUME("csi/a")), 0700, NULL));
+    cr_assert_not(fs_replace(AT(VOLUME("csi/a/vol_data.json")), "{}", 2, 0644, NULL));
+    cr_assert_not(symlink(dir, AT(VOLUME("csi/a/mount"))));
+    pod_links_remove(AT("root/pods/u"));
+    cr_expect_not(access(AT(VOLUME("csi/a/mount")), F_OK));
+    host_remove_folder(dir);
+}
