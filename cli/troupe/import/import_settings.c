@@ -291,14 +291,16 @@ static const struct {
     {"default-local-storage-path", IMPORT_LOST,
      "new volumes go to the folder volumes of Troupe's data folder; mount the disk there"}};
 
+#define IN_PLACE_OF_ALL "10000"
+
 // These values have a special meaning in Kubernetes or k3s, and another one or none in Troupe.
 static const struct {
     const char *key, *values;
     const char *own_value; // NULL: the option is lost
-} special_values[] = {{"auditLogFiles", "0", "10000"},
+} special_values[] = {{"auditLogFiles", "0", IN_PLACE_OF_ALL},
                       {"auditLogSize", "0", NULL},
                       {"auditLog", "-", NULL},
-                      {"backupKeep", "0 -*", "10000"},
+                      {"backupKeep", "0 -*", IN_PLACE_OF_ALL},
                       {"finishedPodsMax", "-*", "0"}};
 
 typedef struct {
@@ -403,7 +405,11 @@ static void add_argument(const settings_builder_t *b, const char *name, const ch
             return import_note_about(b->all, subject, explained[i].verdict, "%s",
                                      explained[i].text);
     if (!key) return import_note_about(b->all, subject, IMPORT_LOST, "Troupe has no such option");
-    if (own_value(arena, key, value)) return set(b, key, own_value(arena, key, value));
+    const char *own = own_value(arena, key, value);
+    if (own && streq(own, IN_PLACE_OF_ALL) && !streq(own, value))
+        import_note_about(b->all, subject, IMPORT_CHANGES,
+                          "Troupe cannot keep all files; %s becomes %s", key, own);
+    if (own) return set(b, key, own);
     import_note_about(b->all, subject, IMPORT_LOST,
                       "Troupe lacks this value; see `troupe config explain %s`", key);
 }

@@ -774,7 +774,7 @@ Test(import_plan, a_special_value_keeps_its_meaning_or_is_lost)
                "kube-apiserver-arg", "audit-log-maxsize=20") OPTION("etcd-snapshot-retention", "0")
                       OPTION("kube-controller-manager-arg", "terminated-pod-gc-threshold=-1")),
            "auditLogFiles=10000", "auditLogSize=20Mi", "backupKeep=10000", "finishedPodsMax=0",
-           "Lost: 0");
+           "backupKeep becomes 10000", "auditLogFiles becomes 10000", "Lost: 0");
     EXPECT(SERVER(OPTION("kubelet-arg", "eviction-hard=")
                       OPTION("kube-apiserver-arg", "audit-log-path=-")),
            "explain evictionHard", "explain auditLog", "Lost: 2");
