@@ -116,8 +116,7 @@ static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
 static bool is_ready(reporter_t *r, const pod_member_t *m, const pod_container_t *c) {
     if (!c) return false;
     if (m->is_init && !m->is_sidecar) return c->state == CONTAINER_EXITED && c->exit_code == 0;
-    return pod_is_up(c) && m->started && m->ready &&
-           pod_settled_at_ms(r->v, m, c) <= r->v->now_ms;
+    return pod_is_up(c) && m->started && m->ready && pod_settled_at_ms(r->v, m, c) <= r->v->now_ms;
 }
 
 static Core__ContainerStatus *old_status(const Core__PodStatus *s, const char *name) {
@@ -171,6 +170,42 @@ static void add_size(reporter_t *r, const pod_member_t *m, const pod_container_t
     s->resources = container_size_write(r->arena, &size, wanted);
 }
 
+static bool all_have_limit(Core__Container *const *all, size_t len, const char *name,
+                           arena_t *arena) {
+    for (size_t i = 0; i < len; i++) {
+        const Core__ResourceRequirements *own = all[i]->resources;
+        if (!own) return false;
+        const quantities_t limits = quantities_read(arena, own->limits, own->n_limits);
+        if (!quantities_find(&limits, name)) return false;
+    }
+    return true;
+}
+
+// Returns the CPU and memory of the pod's cgroup, which has a limit only if all containers have
+// one.
+static Core__ResourceRequirements *container_totals(arena_t *arena, const Core__PodSpec *spec) {
+    static const char *const names[] = {"cpu", "memory"};
+    const quantities_t all_requests = pod_requests(arena, spec),
+                       all_limits = pod_limits(arena, spec);
+    quantities_t requests = {.arena = arena}, limits = {.arena = arena};
+    for (size_t i = 0; i < LENGTH_OF(names); i++) {
+        const quantities_item_t *one = quantities_find(&all_requests, names[i]);
+        if (one) quantities_add(&requests, one->name, one->q, one->like);
+        one = quantities_find(&all_limits, names[i]);
+        if (one && all_have_limit(spec->containers, spec->n_containers, names[i], arena) &&
+            all_have_limit(spec->initcontainers, spec->n_initcontainers, names[i], arena))
+            quantities_add(&limits, one->name, one->q, one->like);
+    }
+    Core__ResourceRequirements *r =
+        MSG_NEW(arena, Core__ResourceRequirements, core__resource_requirements__descriptor);
+    r->requests =
+        quantities_write(&requests, &core__resource_requirements__requests_entry__descriptor);
+    r->n_requests = requests.len;
+    r->limits = quantities_write(&limits, &core__resource_requirements__limits_entry__descriptor);
+    r->n_limits = limits.len;
+    return r;
+}
+
 static void add_pod_size(reporter_t *r, Core__PodStatus *s) {
     const Core__ResourceRequirements *wanted = pod_level_enforced(r->v->pod);
     Core__PodSpec spec = *r->v->pod->spec;
@@ -179,9 +214,12 @@ static void add_pod_size(reporter_t *r, Core__PodStatus *s) {
     s->n_allocatedresources = total.len;
     s->allocatedresources =
         quantities_write(&total, &core__pod_status__allocated_resources_entry__descriptor);
-    if (!wanted) return;
+    // Totals that differ from a spec.resources that is not enforced would count as a resize.
+    if (!wanted && r->v->pod->spec->resources) return;
     bool keeps_old = r->facts->old && pod_resize_is_open(r->v);
-    s->resources = keeps_old ? r->facts->old->resources : r->v->pod->spec->resources;
+    s->resources = keeps_old ? r->facts->old->resources
+                   : wanted  ? spec.resources
+                             : container_totals(r->arena, &spec);
 }
 
 // A restarted kubelet does not know the runtime's features at once, so a container keeps its list.
@@ -427,7 +465,9 @@ static void add_conditions(reporter_t *r, Core__PodStatus *status) {
                   is_done ? NULL : incomplete),
         condition(r, ours[2], ready && !gates,
                   ready ? (gates ? "ReadinessGatesNotReady" : NULL) : why_not,
-                  ready ? gates : over ? NULL : unready),
+                  ready  ? gates
+                  : over ? NULL
+                         : unready),
         condition(r, ours[3], ready, ready ? NULL : why_not, ready || over ? NULL : unready),
         condition(r, ours[4], true, NULL, NULL),
     };

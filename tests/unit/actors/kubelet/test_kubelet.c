@@ -1161,6 +1161,8 @@ Test(kubelet, a_running_container_gets_another_size)
     wait_for(&b, "Pod", "a", STATUS "resources.requests.cpu", "200m");
     cr_expect_str_eq(rig_field(b.rig, STATUS "resources.limits.memory"), "1Gi");
     cr_expect_str_eq(rig_field(b.rig, STATUS "allocatedResources.cpu"), "200m");
+    wait_for(&b, "Pod", "a", "status.resources.requests.cpu", "200m");
+    cr_expect_str_eq(rig_field(b.rig, "status.resources.limits.memory"), "1Gi");
     cr_expect_str_eq(rig_field(b.rig, STATUS "containerID"), id);
     cr_expect_str_eq(rig_field(b.rig, STATUS "restartCount"), "");
     cr_expect_str_eq(rig_field(b.rig, "status.observedGeneration"), "2");
