@@ -145,6 +145,8 @@ typedef struct {
 void *gateway_module_state(actor_t *me, const gateway_module_t *module);
 // Returns a tag whose timer and replies go to this module. `number` is below 2^56.
 uint64_t gateway_tag(const gateway_module_t *module, uint64_t number);
+// Returns the only address on which the gateway listens, or "".
+const char *gateway_bound_ip(actor_t *me, arena_t *arena);
 const char *gateway_address(actor_t *me, arena_t *arena); // "10.0.0.1:6443"
 
 // ---- requests (requests.c) ----------------------------------------------------------------------

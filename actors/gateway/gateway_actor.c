@@ -118,9 +118,17 @@ static void on_message(actor_t *me, const message_t *msg, const void *body) {
 // ---- the HTTP server ----------------------------------------------------------------------------
 enum { TIMER_HTTP, TIMER_TICK, TIMER_LISTEN };
 
+const char *gateway_bound_ip(actor_t *me, arena_t *arena) {
+    const gateway_state_t *g = actor_state(me);
+    if (gateway_listens_on_all(&g->args)) return "";
+    const ip_t ip = ip_parse_sloppy(g->args.address);
+    return ip.family ? ip_print(arena, ip) : "";
+}
+
 const char *gateway_address(actor_t *me, arena_t *arena) {
     const gateway_state_t *g = actor_state(me);
-    const char *ip = is_empty(g->args.node_ip) ? "127.0.0.1" : g->args.node_ip;
+    const char *ip = gateway_bound_ip(me, arena);
+    if (!*ip) ip = is_empty(g->args.node_ip) ? "127.0.0.1" : g->args.node_ip;
     return ip_with_port(arena, ip, http_port(g->http));
 }
 

@@ -50,6 +50,7 @@ static void write_lease(actor_t *me) {
     meta->namespace_ = "kube-system";
     object_set_label(arena, &lease->base, GATEWAY_LABEL, "true");
     object_set_annotation(arena, &lease->base, GATEWAY_NAMES, gateway_names(me));
+    object_set_annotation(arena, &lease->base, GATEWAY_BOUND_IP, gateway_bound_ip(me, arena));
     own_lease_mark(arena, &lease->base);
     lease->spec = MSG_NEW(arena, Coordination__LeaseSpec, coordination__lease_spec__descriptor);
     lease->spec->holderidentity = holder(me);

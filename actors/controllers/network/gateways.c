@@ -57,11 +57,14 @@ static gateways_t gateways_of(controller_t *c) {
         if (!api_address_is_gateway_lease(all.at[i]->object) || !is_alive(all.at[i], now_ms))
             continue;
         const char *colon = strrchr(spec->holderidentity, ':');
+        if (!colon) continue;
+        const char *ip = object_annotation(all.at[i]->object, GATEWAY_BOUND_IP);
+        if (is_empty(ip))
+            ip = arena_strndup(controller_arena(c), spec->holderidentity,
+                               (size_t)(colon - spec->holderidentity));
         // A gateway that serves this machine alone is no endpoint: Kubernetes refuses loopback.
-        if (!colon || has_prefix(spec->holderidentity, "127.")) continue;
-        const char *ip = arena_strndup(controller_arena(c), spec->holderidentity,
-                                       (size_t)(colon - spec->holderidentity));
-        if (streq(ip, "::1") || (found.len && ip_is_v6(ip) != ip_is_v6(found.ips[0]))) continue;
+        if (has_prefix(ip, "127.") || streq(ip, "::1")) continue;
+        if (found.len && ip_is_v6(ip) != ip_is_v6(found.ips[0])) continue;
         int32_t port = (int32_t)strtol(colon + 1, NULL, 10);
         if (!found.len) found.port = port;
         if (port == found.port) found.ips[found.len++] = ip;

@@ -11,6 +11,7 @@
 #define GATEWAY_LEASE_PREFIX  "gateway-"
 #define GATEWAY_LABEL         "troupe.io/gateway"
 #define GATEWAY_NAMES         "troupe.io/names"
+#define GATEWAY_BOUND_IP      "troupe.io/bound-ip" // "": it listens on all addresses
 
 typedef struct {
     const char *host; // an IPv4 address or a DNS name; "": none is set

@@ -43,6 +43,9 @@ down
 on m1 ip address add "$NET.77/24" dev eth0
 t up -d --node-ip "$NET.77" > /dev/null; down; t up -d > /dev/null
 check "--node-ip holds for the next start" grep "$NET.77" "$DATA/last-start.yaml"
+down; m1_up --api-bind-address "$NET.77" > /dev/null
+api_endpoint_is() { ctl get endpoints kubernetes -o 'jsonpath={.subsets[*].addresses[*].ip}' | grep -Fx "$1"; }
+check "the Service kubernetes leads to the address on which the API listens" until_true 30 api_endpoint_is "$NET.77"
 down; m1_up --api-bind-address "$NET.78" > /dev/null
 names_lost_api() { t status | grep "m1: .* does not serve the HTTPS API"; }
 check "status names an API that cannot listen" until_true 30 names_lost_api
