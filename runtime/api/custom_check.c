@@ -20,6 +20,16 @@ node_t *custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj,
     return tree;
 }
 
+bool custom_has_status_default(const kind_t *k) {
+    return custom_schema(k) && openapi_has_default(custom_schema(k), "status");
+}
+
+void custom_warn_of_nulls(const kind_t *k, const node_t *manifest, warnings_t *warnings) {
+    field_errors_t found = {.arena = warnings->arena};
+    if (custom_schema(k)) openapi_find_nulls(custom_schema(k), manifest, &found);
+    warnings_tolerate(warnings, &found);
+}
+
 // Parses the fields that are still text. Equal ones are shared, and so are compared in one step.
 static void expand_both(arena_t *arena, node_t *now, node_t *was) {
     const node_t *olds = was ? was->first : NULL;

@@ -10,6 +10,11 @@
 node_t *custom_conform(arena_t *arena, const kind_t *k, ProtobufCMessage *obj,
                        const ProtobufCMessage *old);
 
+bool custom_has_status_default(const kind_t *k);
+// Warns of each null that the schema forbids and custom_conform drops. Kubernetes drops it too, but
+// not in a server-side apply.
+void custom_warn_of_nulls(const kind_t *k, const node_t *manifest, warnings_t *warnings);
+
 typedef struct {
     const ProtobufCMessage *obj, *old; // old is NULL for a new object
     // The tree that custom_conform returned for obj. Validation changes it. NULL: obj is parsed.

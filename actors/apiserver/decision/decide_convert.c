@@ -143,6 +143,19 @@ const ProtobufCMessage *decide_answer(const deciding_t *d, ProtobufCMessage *obj
     return decide_convert(d, r->stored->version, r->asked, obj);
 }
 
+// A create drops the status after the defaults were set. Its answer must equal a later read.
+static void add_status_default(deciding_t *d) {
+    decision_t *out = d->out;
+    const bool has_object = out->kind == DECISION_REPLY || out->kind == DECISION_WRITE;
+    if (!has_object || out->outcome != API__OUTCOME__CREATED || !kind_is_custom(d->r->stored) ||
+        !custom_has_status_default(d->r->stored))
+        return;
+    ProtobufCMessage *obj = msg_dup(d->arena, out->obj);
+    custom_conform(d->arena, d->r->stored, obj, NULL);
+    out->obj = obj;
+    if (out->kind == DECISION_WRITE) out->answer = obj; // convert_answer may replace it
+}
+
 static void convert_answer(deciding_t *d) {
     const request_t *r = d->r;
     decision_t *out = d->out;
@@ -161,6 +174,7 @@ static void convert_answer(deciding_t *d) {
 }
 
 void convert_decision(deciding_t *d) {
+    add_status_default(d);
     convert_answer(d);
     const conversions_t *c = d->conversions;
     if (!c->failure && !c->len) return;

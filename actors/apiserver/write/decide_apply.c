@@ -3,6 +3,7 @@
 #include "k8s/autoscaling_v1.pb-c.h"
 #include "runtime/api/apply/managed.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/custom_check.h"
 
 static bool refuse_options(deciding_t *d) {
     field_errors_t errors = {.arena = d->arena};
@@ -89,6 +90,7 @@ bool decode_apply(deciding_t *d) {
     const ProtobufCMessage *live =
         d->present->exists ? decide_answer(d, d->present->obj, &k) : NULL;
     field_writer_t writer = own_writer(d, r->asked);
+    if (kind_is_custom(r->asked)) custom_warn_of_nulls(r->asked, wanted, &d->warnings);
     ProtobufCMessage *obj;
     Meta__Status *status = managed_apply(d->arena, &writer, r->apply->force, live, wanted, &obj);
     if (status) return decide_fail(d, status);

@@ -383,6 +383,11 @@ void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object) {
     add_defaults(arena, schema, object, &room);
 }
 
+bool openapi_has_default(const openapi_t *schema, const char *property) {
+    const openapi_t *inside = openapi_property(schema, property, strlen(property));
+    return inside && inside->default_value;
+}
+
 // ---- for schema.c -------------------------------------------------------------------------------
 static schema_t schema_of(const openapi_t *s, bool is_element) {
     return (

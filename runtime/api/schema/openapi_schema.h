@@ -31,6 +31,9 @@ void openapi_prune(arena_t *arena, const openapi_t *schema, node_t *object,
 // bytes of JSON: the object is too large to be stored then.
 enum { OPENAPI_DEFAULTS_MAX_BYTES = 2 << 20 };
 void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object);
+bool openapi_has_default(const openapi_t *schema, const char *property);
+// Finds the fields with null that openapi_default would drop.
+void openapi_find_nulls(const openapi_t *schema, const node_t *object, field_errors_t *errors);
 // `old` is the object as it was; NULL: it is new. False: rules cannot rely on the types of values.
 bool openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
                              field_errors_t *errors);

@@ -63,6 +63,10 @@ const node_t *const *openapi_old_parts(arena_t *arena, const openapi_t *s, const
 bool openapi_is_unchanged(arena_t *arena, const openapi_t *s, const node_t *now, const node_t *old);
 const openapi_form_t *openapi_form_of(const char *format); // NULL: it gives no warnings
 
+// Checks kind, apiVersion and metadata of an object, which openapi_validate_values leaves out.
+void openapi_check_typed_meta(field_errors_t *errors, const openapi_t *s, const node_t *object,
+                              const node_t *old, const path_t *path);
+
 // ---- openapi_rules.c ----------------------------------------------------------------------------
 void openapi_read_rules(arena_t *arena, const node_t *list, openapi_t *s);
 bool openapi_differs_in_cel(arena_t *arena, const openapi_t *s); // s: all but that is read

@@ -330,6 +330,34 @@ static void validate(field_errors_t *e, const openapi_t *s, const node_t *v, con
     e->dropped = dropped;
 }
 
+void openapi_check_typed_meta(field_errors_t *errors, const openapi_t *s, const node_t *object,
+                              const node_t *old, const path_t *path) {
+    for (const node_t *c = object->first; c; c = c->next) {
+        const openapi_t *inside =
+            openapi_is_typed_meta(c) ? openapi_property(s, c->key, c->key_len) : NULL;
+        if (inside) validate(errors, inside, c, node_get(old, c->key), PATH(path, c->key));
+    }
+}
+
+static void find_nulls(field_errors_t *e, const openapi_t *s, const node_t *v, const path_t *path) {
+    size_t i = 0;
+    if (v->type != NODE_MAP && v->type != NODE_LIST) return;
+    for (const node_t *c = v->first; c; c = c->next, i++) {
+        const bool is_item = v->type == NODE_LIST;
+        const openapi_t *inside = is_item ? s->items : openapi_value(s, c);
+        if (!inside || (!is_item && (!path || s->is_embedded) && openapi_is_typed_meta(c)))
+            continue;
+        if (c->type != NODE_NULL)
+            find_nulls(e, inside, c, is_item ? PATH_AT(path, i) : PATH(path, c->key));
+        else if (!is_item && !inside->default_value)
+            validate(e, inside, c, NULL, PATH(path, c->key));
+    }
+}
+
+void openapi_find_nulls(const openapi_t *schema, const node_t *object, field_errors_t *errors) {
+    find_nulls(errors, schema, object, ROOT);
+}
+
 // ---- lists with an identity ---------------------------------------------------------------------
 // Sets and lists by keys have each item once.
 static void check_unique(field_errors_t *e, const openapi_t *s, const node_t *v, const path_t *path,

@@ -1,5 +1,6 @@
 // What Kubernetes refuses in a custom object, and released versions of Troupe have accepted: most
-// formats, and the kind and metadata of embedded objects. It stays accepted, with a warning.
+// formats, the kind and metadata of embedded objects, and a schema for kind, apiVersion or
+// metadata. It stays accepted, with a warning.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/formats.h"
 #include "runtime/api/check.h"
@@ -82,7 +83,10 @@ static void walk(field_errors_t *e, const openapi_t *s, const node_t *v, const n
     if (!s || !s->has_warnings || (old && node_equal(v, old))) return;
     if (v->type == NODE_STRING && s->warned_form) check_form(e, s->warned_form, v, path);
     if (v->type != NODE_LIST && v->type != NODE_MAP) return;
-    if (v->type == NODE_MAP && s->is_embedded && path) check_embedded(e, v, path);
+    if (v->type == NODE_MAP && s->is_embedded && path) {
+        check_embedded(e, v, path);
+        openapi_check_typed_meta(e, s, v, old, path);
+    }
     const node_t *const *olds = openapi_old_parts(e->arena, s, v, old);
     size_t i = 0;
     budget_spend(node_len(v));
@@ -95,5 +99,6 @@ static void walk(field_errors_t *e, const openapi_t *s, const node_t *v, const n
 
 void openapi_warn(const openapi_t *schema, const node_t *object, const node_t *old,
                   field_errors_t *tolerated) {
+    openapi_check_typed_meta(tolerated, schema, object, old, ROOT);
     walk(tolerated, schema, object, old, ROOT);
 }

@@ -3,7 +3,7 @@ from typing import Any
 
 from answers import Answer
 from cluster import Resource
-from servers import MERGE, Pair, Request
+from servers import APPLY, MERGE, Pair, Request
 
 PATH = "/apis/schemas.example.com/v1/forms"
 UUID = "123e4567-e89b-{}2d3-a456-426614174000"
@@ -27,6 +27,8 @@ EMBEDDED: list[dict[str, Any]] = [
     {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a", "labels": {"a/b": "c"}}}, {"kind": "Pod"}, {"apiVersion": "v1"},
     {"apiVersion": "a/b/c", "kind": "Pod"}, {"apiVersion": "v1", "kind": "A_b"},
     {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a/b"}}, {"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"a": "b c"}}}]
+NULLS: list[dict[str, Any]] = [{"uri": None}, {"open": None}, {"list": None}, {"map": {"a": None}}, {"limited": [{"id": 1, "n": None}]},
+                               {"status": None}, {"embedded": {"apiVersion": "v1", "kind": "Pod", "spec": None}}]
 PRINTED = ["'%s'.format([['a', 'b\"']])", "'%s'.format([{'b': [1.5], 'a': [2.0]}])", "'%s'.format([[duration('1s')]])",
            "'%b %b %x %X %x'.format([5, true, 'hi', b'\\xab', -26])",
            "'%s'.format([self.tags + ['b', 'c']])", "'%s'.format([(self.parts[0] + self.parts[1]).map(p, p.n)])",
@@ -46,6 +48,10 @@ def schema(items_max: int) -> dict[str, Any]:
     return {"openAPIV3Schema": {"type": "object", "properties": {
         **{name: {"type": "string", "format": name} for name in TEXTS}, "printed": printed, "limited": by_id(maxItems=items_max),
         "embedded": {"type": "object", "x-kubernetes-embedded-resource": True, "x-kubernetes-preserve-unknown-fields": True},
+        "metadata": {"type": "object", "properties": {"name": {"type": "string", "maxLength": 3}}},
+        "apiVersion": {"type": "string", "pattern": "/v1$"}, "open": {"type": "string", "nullable": True},
+        "typed": {"type": "object", "x-kubernetes-embedded-resource": True, "properties": {"apiVersion": {"type": "string", "enum": ["v1"]}}},
+        "status": {"type": "object", "default": {}, "properties": {"phase": {"type": "string", "default": "New"}}},
         "list": {"type": "array", "items": {"type": "integer", "default": 7}},
         "map": {"type": "object", "additionalProperties": {"type": "integer", "default": 8}}}}}
 
@@ -67,11 +73,22 @@ def messages(real: Answer, troupe: Answer) -> tuple[Answer, Answer]:
 
 def compare_schemas(pair: Pair, resources: list[Resource], seed: int) -> None:
     definitions, name = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", "forms.schemas.example.com"
-    version = {"name": "v1", "served": True, "storage": True}
+    version = {"name": "v1", "served": True, "storage": True, "subresources": {"status": {}}}
     pair.must(Request("POST", definitions, {"metadata": {"name": name}, "spec": {
         "group": "schemas.example.com", "scope": "Cluster", "names": {"plural": "forms", "kind": "Form"},
-        "versions": [{**version, "schema": schema(2)}]}}))
+        "versions": [{**version, "schema": schema(2)}, {**version, "name": "v2", "storage": False, "schema": schema(2)}]}}))
     pair.wait(create({}))
+    pair.compare("the default of a status in a dry run", create({}))
+    pair.compare("the default of a status", create({"metadata": {"name": "s"}}, ""))
+    pair.compare("a schema for the name", create({"metadata": {"name": "long"}}), verdicts)
+    pair.compare("a schema for apiVersion", Request("POST", PATH.replace("v1", "v2") + "?dryRun=All", {
+        "apiVersion": "schemas.example.com/v2", "kind": "Form", "metadata": {"name": "x"}}), verdicts)
+    for text in ("v1", "v2"):
+        pair.compare(f"a schema for the embedded apiVersion {text}", create({"typed": {"apiVersion": text, "kind": "Pod"}}), verdicts)
+    for target in ("s", "new"):
+        for nulls in NULLS:
+            pair.compare(f"apply {nulls} to {target}", Request("PATCH", f"{PATH}/{target}?dryRun=All&fieldManager=m", {
+                "apiVersion": "schemas.example.com/v1", "kind": "Form", "metadata": {"name": target}, **nulls}, content_type=APPLY), verdicts)
     for form, texts in TEXTS.items():
         for text in texts:
             pair.compare(f"format {form} of {text!r}", create({form: text}), verdicts)
