@@ -180,6 +180,10 @@ static void child_ended(iptables_sync_t *self, actor_t *me) {
     case IPTABLES_RESTORE:
         if (ok) return restored(self, me);
         return fail(self, me, self->is_ipv6 ? "ip6tables-restore" : "iptables-restore");
+    case IPTABLES_GUARD:
+        self->phase = IPTABLES_IDLE;
+        if (!ok) run(self, me, IPTABLES_SAVE, self->backend, NULL);
+        return;
     case IPTABLES_CLEAN:
         if (!ok)
             log_warn(actor_address(me), "old rules stay in the other %s backend: %s", command(self),
@@ -261,9 +265,23 @@ void iptables_sync_write(iptables_sync_t *self, actor_t *me, const proxy_view_t 
     text_done(&input);
 }
 
+// iptables-save would read all rules of the user's proxy, too.
+static void check_localnet_guard(iptables_sync_t *self, actor_t *me) {
+    text_t input = {.arena = actor_arena(me)};
+    text_addf(&input, "*filter\n-C%s", proxy_localnet_guard.rules + strlen("-A"));
+    for (const jump_t *jump = proxy_jumps; jump < proxy_jumps + proxy_jumps_len; jump++)
+        if (streq(jump->target, proxy_localnet_guard.name))
+            text_addf(&input, "-C %s -j %s\n", jump->chain, jump->target);
+    text_add(&input, "COMMIT\n");
+    run(self, me, IPTABLES_GUARD, self->backend, &input);
+}
+
 void iptables_sync_check(iptables_sync_t *self, actor_t *me) {
-    if (self->phase == IPTABLES_IDLE && self->applied.len)
+    if (self->phase != IPTABLES_IDLE) return;
+    if (self->applied.len)
         run(self, me, IPTABLES_CHECK, self->backend, NULL);
+    else if (self->is_removed && !self->is_ipv6 && !self->fake)
+        check_localnet_guard(self, me);
 }
 
 static void begin(iptables_sync_t *self, actor_t *me) {

@@ -19,6 +19,7 @@ typedef enum {
     IPTABLES_SAVE,
     IPTABLES_RESTORE,
     IPTABLES_CHECK,
+    IPTABLES_GUARD, // checks the chain KUBE-FIREWALL, which stays after a removal
     IPTABLES_CLEAN, // removes our rules from the other backend
     IPTABLES_HINT,  // creates the chain KUBE-IPTABLES-HINT
 } iptables_phase_t;

@@ -3,6 +3,7 @@
 #include "actors/proxy/flow_sweep.h"
 #include "actors/proxy/health_sync.h"
 #include "actors/proxy/iptables_sync.h"
+#include "actors/proxy/nftables/nft_dns.h"
 #include "actors/proxy/nftables/nft_sync.h"
 #include "actors/proxy/parts.h"
 #include "actors/proxy/route_sync.h"
@@ -26,6 +27,7 @@ enum {
     TAG_SETTINGS,
     TAG_CHECK,
     TAG_FLOWS,
+    TAG_NFT_DNS,
     TAG_HEALTH,
     TAG_IPTABLES = TAG_HEALTH + HEALTH_SYNC_TAGS,
     TAG_NFT = TAG_IPTABLES + PROXY_FAMILIES * IPTABLES_SYNC_TAGS,
@@ -54,6 +56,7 @@ typedef struct {
     record_t *api_service; // has the cluster's ranges; it is kept while the Service is deleted
     iptables_sync_t iptables[PROXY_FAMILIES];
     nft_sync_t nft;
+    nft_dns_t nft_dns;
     flow_sweep_t flows;
     route_sync_t routes;
     balancer_node_t balancer;
@@ -249,7 +252,6 @@ static void set_localnet(actor_t *me, const proxy_t *self, bool is_on) {
 }
 
 static void watch_commits(actor_t *me, proxy_t *self) {
-    if (self->is_off) return close_watch(me, &self->rules_fd);
     bool has_nftables = self->nft.has_table;
     for (size_t i = 0; i < PROXY_FAMILIES; i++)
         has_nftables |= streq(or_empty(self->iptables[i].backend), "nft");
@@ -269,10 +271,15 @@ static void read_commits(actor_t *me, proxy_t *self) {
                            &self->nft.program.commits};
     if (self->rules_fd >= 0) self->commits_seen += netlink_watch_read(self->rules_fd);
     if (self->commits_seen > *own[0] + *own[1] + *own[2]) {
-        self->rule_changes++;
+        self->rule_changes += !self->is_off;
         check_soon(me, self);
     }
     if (!is_busy(self)) self->commits_seen = *own[0] = *own[1] = *own[2] = 0;
+}
+
+static void check_host_dns(actor_t *me, proxy_t *self) {
+    if (!self->args->fake)
+        nft_dns_check(&self->nft_dns, me, self->is_off ? or_empty(self->dns_ip) : "");
 }
 
 static void begin_check(actor_t *me, proxy_t *self) {
@@ -280,6 +287,7 @@ static void begin_check(actor_t *me, proxy_t *self) {
     self->is_check_due = false;
     self->check_begun_ms = actor_now_ms(me);
     nft_sync_check(&self->nft, me);
+    check_host_dns(me, self);
     for (size_t i = 0; i < PROXY_FAMILIES; i++) iptables_sync_check(&self->iptables[i], me);
 }
 
@@ -403,8 +411,9 @@ static void end_write(actor_t *me, proxy_t *self) {
     // Flows that began while rules were missing are judged, too.
     if (has_rules) flow_sweep_written(&self->flows, me, self->writes_all);
     if (has_rules && self->writes_all) set_localnet(me, self, true);
-    if (has_rules && self->writes_all && !self->is_check_soon)
+    if ((has_rules || self->is_off) && self->writes_all && !self->is_check_soon)
         actor_timer(me, TAG_CHECK, self->args->check_interval_ms);
+    if (self->is_off || self->writes_all) check_host_dns(me, self);
     self->writes_all = false;
     // In a cluster from 0.1.0, a pod may expect the ports of kube-proxy's pages to be free.
     health_sync_apply(&self->health, me, self->nft.has_table ? "nftables" : "iptables",
@@ -427,7 +436,7 @@ static bool advance(actor_t *me, proxy_t *self, bool uses_nftables) {
     if (self->iptables[0].phase != IPTABLES_IDLE) return false;
     bool must_remove = !uses_nftables && (self->nft.has_table || self->nft.program.problem) &&
                        self->nft.phase == NFT_IDLE && !has_failed(self);
-    if (self->is_check_due && self->iptables[0].applied.len)
+    if (self->is_check_due && (self->iptables[0].applied.len || self->is_off))
         begin_check(me, self);
     else if (self->rules_dirty || must_remove || needs_all(self, uses_nftables))
         begin_write(me, self, uses_nftables);
@@ -474,8 +483,8 @@ static bool choose_nftables(proxy_t *self, service_mode_t mode) {
 static void follow_mode(actor_t *me, proxy_t *self, service_mode_t mode) {
     if (self->is_off == (mode == SERVICE_MODE_OFF)) return;
     self->is_off = !self->is_off;
+    self->writes_all = true; // sets the timer of the check
     self->is_off ? informer_stop(self->slices, me) : informer_start(self->slices, me);
-    watch_commits(me, self);
     touch_all_rules(self);
 }
 
@@ -536,7 +545,7 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
         nft_sync_on_fd(&self->nft, me, fd) || iptables_sync_on_fd(&self->iptables[0], me, fd) ||
         iptables_sync_on_fd(&self->iptables[1], me, fd))
         return;
-    if (health_sync_on_fd(&self->health, me, fd)) return;
+    if (health_sync_on_fd(&self->health, me, fd) || nft_dns_on_fd(&self->nft_dns, me, fd)) return;
     if (fd == self->addresses_fd) read_addresses(me, self);
     if (fd == self->rules_fd) read_commits(me, self);
 }
@@ -551,6 +560,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
         iptables_sync_on_timer(&self->iptables[0], me, tag) ||
         iptables_sync_on_timer(&self->iptables[1], me, tag))
         return;
+    if (tag == TAG_NFT_DNS) (void)child_timer(&self->nft_dns.child, me, tag);
     if (tag == TAG_CHECK) self->is_check_due = true, self->is_check_soon = false;
     if (share_events_on_timer(&self->shares.events, me, tag))
         self->rules_dirty = self->shares.is_dirty = true;
@@ -652,6 +662,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     proxy_t *self = actor_state(me);
     self->args = args;
     self->addresses_fd = self->rules_fd = -1;
+    child_init(&self->nft_dns.child, TAG_NFT_DNS);
     self->rules_dirty = true;
     self->node = is_empty(self->args->node) ? actor_name(me) : self->args->node;
     const char *wish = self->args->backend;
@@ -676,6 +687,7 @@ static void stop(actor_t *me) {
     proxy_t *self = actor_state(me);
     for (size_t i = 0; i < PROXY_FAMILIES; i++) iptables_sync_stop(&self->iptables[i], me);
     nft_sync_stop(&self->nft, me);
+    nft_dns_stop(&self->nft_dns, me);
     flow_sweep_stop(&self->flows, me);
     route_sync_stop(&self->routes, me);
     balancer_node_stop(&self->balancer);

@@ -10,6 +10,7 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/ingress/ingress_actor.h"
+#include "actors/proxy/nftables/nft_dns.h"
 #include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/policy/policy_saved.h"
@@ -187,6 +188,7 @@ static bool clean_nftables(arena_t *arena) {
         if (nftables_has_table(nft_family(is_ipv6), NFT_SERVICES_TABLE))
             nft_table_print_removal(is_ipv6, &input);
     if (nftables_has_table("inet", POLICY_TABLE_NAME)) text_add(&input, POLICY_TABLE_REMOVE);
+    if (nftables_has_table("inet", NFT_DNS_TABLE)) text_add(&input, NFT_DNS_REMOVE);
     return !input.len ||
            !program_run((const char *const[]){"nft", "-f", "-", NULL}, &input, NULL, NULL);
 }

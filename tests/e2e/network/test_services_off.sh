@@ -68,18 +68,39 @@ on m1 iptables -t mangle -N OTHER
 ctl delete pod m1 > /dev/null; web_pod m1
 wait_s 2
 check "the proxy does not read the rules" test ! -s "$WORK/saves"
+on m1 sh -c 'iptables -D INPUT -j KUBE-FIREWALL; iptables -D OUTPUT -j KUBE-FIREWALL; iptables -F KUBE-FIREWALL; iptables -X KUBE-FIREWALL'
+eventually "but a deleted guard of 127.0.0.1 returns" guards_localnet
 
 # ---- another program ---------------------------------------------------------------------------------------------
 troupe_here kubeconfig > "$WORK/kubeconfig"
-# shellcheck disable=SC2016
-on m1 sh -c 'echo $$ > "$0"; exec "$@"' "$WORK/kube-proxy.pid" "$TOOLS/bin/kube-proxy" --kubeconfig "$WORK/kubeconfig" --hostname-override m1 \
-    --oom-score-adj 0 --conntrack-max-per-core 0 --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0 \
-    > "$WORK/kube-proxy.log" 2>&1 &
+kube_proxy() { # [OPTION…]
+    # shellcheck disable=SC2016
+    on m1 sh -c 'echo $$ > "$0"; exec "$@"' "$WORK/kube-proxy.pid" "$TOOLS/bin/kube-proxy" --kubeconfig "$WORK/kubeconfig" --hostname-override m1 \
+        --oom-score-adj 0 --conntrack-max-per-core 0 --conntrack-tcp-timeout-established 0 --conntrack-tcp-timeout-close-wait 0 "$@" \
+        > "$WORK/kube-proxy.log" 2>&1
+}
+node_resolves() { # udp|tcp
+    on m1 python3 -c 'import socket, sys
+is_tcp = sys.argv[1] == "tcp"
+s = socket.socket(type=socket.SOCK_STREAM if is_tcp else socket.SOCK_DGRAM); s.settimeout(2); s.connect(("10.96.0.10", 53))
+query = b"id\1\0\0\1\0\0\0\0\0\0\3web\7default\3svc\7cluster\5local\0\0\1\0\1"
+s.send(len(query).to_bytes(2, "big") * is_tcp + query)
+sys.exit(not s.recv(512).endswith(socket.inet_aton(sys.argv[2])))' "$1" "$(ctl get service web -o 'jsonpath={.spec.clusterIP}')"
+}
+kube_proxy --proxy-mode nftables &
+JOBS+=($!)
+eventually "kube-proxy routes the Service with nftables" service_answers
+eventually "pods resolve names through it" pod_gets m1 web m1
+for protocol in udp tcp; do eventually "and so does the host's network, by $protocol" node_resolves "$protocol"; done
+on m1 kill "$(cat "$WORK/kube-proxy.pid")"; wait "${JOBS[-1]}"
+on m1 nft delete table ip kube-proxy
+eventually "without that proxy, Troupe has no table" prints_no_line troupe_dns on m1 nft list tables
+kube_proxy &
 JOBS+=($!)
 eventually "kube-proxy routes the Service" service_answers
 eventually "and has its port for health checks" on m1 curl -s "http://$IP:$HEALTH_PORT"
 eventually "through it, pods reach Troupe's DNS server" pod_gets m1 web m1
-eventually "so does the node, by TCP" on m1 timeout 2 bash -c ': < /dev/tcp/10.96.0.10/53'
+eventually "so does the node, by TCP" node_resolves tcp
 on m1 kill "$(cat "$WORK/kube-proxy.pid")"
 check "Troupe stops" down m1
 on m1 sh -c 'iptables -t mangle -X KUBE-IPTABLES-HINT; iptables -D INPUT -j KUBE-FIREWALL; iptables -F KUBE-FIREWALL'
