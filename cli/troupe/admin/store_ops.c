@@ -40,10 +40,21 @@ const option_t store_online_options[] = {
     ASKED,
 };
 
+#define REVISION_GAP                                                              \
+    {                                                                             \
+        "revision-gap", 0, OPTION_COUNT, offsetof(store_ops_t, gap), "N",         \
+            "added to the revision where that is ahead of the clock [1000000000]" \
+    }
 const option_t store_offline_options[] = {
     VARS_ROWS(store_ops_t, vars, VARS_NODE_HELP, NULL),
-    {"revision-gap", 0, OPTION_COUNT, offsetof(store_ops_t, gap), "N",
-     "added to the revision where that is ahead of the clock [1000000000]"},
+    REVISION_GAP,
+    ASKED,
+};
+const option_t store_restore_options[] = {
+    VARS_ROWS(store_ops_t, vars, VARS_NODE_HELP, NULL),
+    REVISION_GAP,
+    {"set-aside", 0, OPTION_FLAG, offsetof(store_ops_t, set_aside), NULL,
+     "restore: keep the present store as DATA/store.before-TIME"},
     ASKED,
 };
 

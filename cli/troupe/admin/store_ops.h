@@ -14,11 +14,11 @@ typedef struct {
     topology_vars_t vars;
     const char *socket;
     int64_t timeout_s, gap;
-    bool yes, dry_run, witness, help;
+    bool yes, dry_run, witness, set_aside, help;
     bool is_quiet; // snapshot_save shows no progress
 } store_ops_t;
 
-extern const option_t store_online_options[], store_offline_options[];
+extern const option_t store_online_options[], store_offline_options[], store_restore_options[];
 
 // vars_complete; what the command line does not set is as at the last start on the data folder.
 err_t store_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) MUST_USE;

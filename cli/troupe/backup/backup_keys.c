@@ -80,9 +80,8 @@ err_t backup_keys_check_machine(arena_t *arena, const Store__SnapshotChunk *back
         why, ERR_CONFLICT,
         "the key of this machine is lost, and was rotated after this backup. Use a newer "
         "backup, or replace it: `sudo troupe token create --replace NAME` on another master. On "
-        "the only "
-        "master, move %s and %s away, and restore without --keys",
-        vars->config, vars->data);
+        "the only master, type `sudo troupe down` and `sudo troupe reset --set-aside`, and restore "
+        "without --keys");
 }
 
 err_t backup_keys_restore_machine(arena_t *arena, const Store__SnapshotChunk *backup,

@@ -45,8 +45,8 @@ err_t backup_source_check(const topology_vars_t *vars, int64_t backup_ms, uint64
     return why_set(
         why, ERR_CONFLICT,
         "this machine has the settings and manifests of an earlier backup (%s), and they "
-        "would undo later changes. Its volumes may be as old. Empty it first: `troupe down`, "
-        "`troupe reset --keep-data`, then move %s and %s away. Put back only backup.env and the "
-        "folder images, if it has them. To keep all as it is: sudo troupe accept settings",
-        rfc3339_of_ms(source_ms, when), vars->data, vars->config);
+        "would undo later changes. Empty it first: `sudo troupe down`, then `sudo troupe reset "
+        "--set-aside`. Its volumes may be as old, and stay unless you add --delete-volumes. To "
+        "keep all as it is: sudo troupe accept settings",
+        rfc3339_of_ms(source_ms, when));
 }

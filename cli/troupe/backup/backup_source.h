@@ -1,5 +1,5 @@
 // backup_source - records the backup that has given a machine its configuration:
-// CONFIG/data-folders/.restored-from. A reset leaves it, and no backup has it.
+// CONFIG/data-folders/.restored-from. Only `reset --set-aside` removes it. No backup has it.
 //
 // A master keeps its configuration in a restore. If that is from an earlier backup of the lost
 // master, its manifests and settings would silently undo later changes.

@@ -194,8 +194,7 @@ static err_t check_former_cluster(arena_t *arena, const join_args_t *a, const ch
     return why_set(
         why, ERR_CONFLICT,
         "%s has the store and the keys of another cluster. `sudo troupe reset --delete-data` "
-        "deletes them. To keep them, type `sudo troupe reset`, and move the folders `store` and "
-        "`pki` out of it",
+        "deletes them. To keep a copy, type `sudo troupe reset --set-aside` instead",
         data);
 }
 

@@ -24,6 +24,7 @@
 #include "cli/troupe/setup/data_remove.h"
 #include "cli/troupe/setup/iptables_clean.h"
 #include "cli/troupe/setup/leftovers.h"
+#include "cli/troupe/setup/machine_aside.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "cli/troupe/supervisor/data_place.h"
 #include "cli/troupe/supervisor/service.h"
@@ -51,7 +52,7 @@ enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
 typedef struct {
     topology_vars_t vars;
     const char *cgroup_root, *bridge, *pod_logs, *log_links, *root_dir;
-    bool keep_data, delete_data, delete_volumes, yes, help;
+    bool keep_data, delete_data, set_aside, delete_volumes, yes, help;
 } reset_t;
 
 static const option_t options[] = {
@@ -63,6 +64,8 @@ static const option_t options[] = {
      "the machine stays in its cluster: delete no data and no configuration"},
     {"delete-data", 0, OPTION_FLAG, offsetof(reset_t, delete_data), NULL,
      "also delete a cluster that `troupe up` has made"},
+    {"set-aside", 0, OPTION_FLAG, offsetof(reset_t, set_aside), NULL,
+     "empty the machine, but move its store, keys and configuration to DATA/" DATA_ASIDE},
     {"delete-volumes", 0, OPTION_FLAG, offsetof(reset_t, delete_volumes), NULL,
      "also delete the data of local-path volumes"},
     {"yes", 'y', OPTION_FLAG, offsetof(reset_t, yes), NULL, "do not ask"},
@@ -236,7 +239,10 @@ static bool is_confirmed(const reset_t *r) {
     printf("This ends every container of the node in %s and takes its mounts, rules, routes and "
            "cgroups away.\n%s",
            r->vars.data,
-           deletes_data(r)
+           r->set_aside
+               ? "The machine leaves its cluster. Its store, keys and configuration move to "
+                 "the folder " DATA_ASIDE " there.\n"
+           : deletes_data(r)
                ? "It also deletes the machine's part of the cluster: its keys, its configuration "
                  "and ALL DATA of\nthe cluster that are stored here.\n"
                : "");
@@ -351,6 +357,8 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
                advice);
     size_t in_trash = err ? 0 : data_count_trash(r->vars.data);
     if (in_trash) printf("deleted volumes stay in the trash: %zu%s\n", in_trash, advice);
+    if (!err && r->set_aside && leaves_cluster(r)) err = service_remove(&r->vars, why);
+    if (!err && r->set_aside) err = machine_aside_move(arena, &r->vars, why);
     const data_kept_t kept = {.volumes = volumes || in_trash, .store = !deletes_data(r)};
     if (!err && !r->keep_data) err = data_record_remove(&r->vars, kept, why);
     if (!err && !r->keep_data && !r->delete_data && has_grown_from_up(r))
@@ -399,6 +407,9 @@ err_t cmd_reset(int argc, char **argv, why_t *why) {
                         options);
     if (r.keep_data && r.delete_volumes)
         return why_set(why, ERR_INVALID, "--keep-data and --delete-volumes exclude each other");
+    if (r.set_aside && (r.keep_data || r.delete_data))
+        return why_set(why, ERR_INVALID, "--set-aside excludes --keep-data and --delete-data");
+    r.delete_data |= r.set_aside; // of what is left after the move
     arena_t arena = {0};
     if (is_empty(r.vars.node_ip)) r.vars.node_ip = "127.0.0.1"; // not asked here
     bool may_be_mistaken = r.delete_volumes && !r.vars.data;

@@ -152,12 +152,12 @@ static err_t take_place_of_origin(restore_job_t *job, const char *typed_node, wh
     return missing.len ? why_set(why, ERR_UNAVAILABLE, "%s", missing.at) : ERR_OK;
 }
 
-static err_t refuse_machine(const restore_job_t *job, const char *what, why_t *why) {
+static err_t refuse_machine(const char *what, why_t *why) {
     return why_set(why, ERR_CONFLICT,
                    "this machine is %s. Restore on a master of the backup's cluster, or on an "
-                   "empty machine. To empty this one: troupe down, troupe reset, then move %s and "
-                   "%s away. Do not delete them: they have this machine's volumes",
-                   what, job->ops->vars.data, job->ops->vars.config);
+                   "empty machine. To empty this one: `sudo troupe down`, then `sudo troupe reset "
+                   "--set-aside`. Its volumes stay",
+                   what);
 }
 
 // A folder that is read-only has never had the record.
@@ -203,15 +203,13 @@ static err_t refuse(const restore_job_t *job, restore_plan_t plan, why_t *why) {
     const Store__SnapshotOrigin *origin = job->content.machine.origin;
     switch (plan) {
     case RESTORE_PLAN_NO_MASTER:
-        return refuse_machine(job, "a worker, a witness or a master without its data", why);
-    case RESTORE_PLAN_FOREIGN_BACKUP:
-        return refuse_machine(job, "a master of another cluster", why);
+        return refuse_machine("a worker, a witness or a master without its data", why);
+    case RESTORE_PLAN_FOREIGN_BACKUP: return refuse_machine("a master of another cluster", why);
     case RESTORE_PLAN_FOREIGN_SNAPSHOT:
         return why_set(
             why, ERR_CONFLICT,
             "this snapshot is of another cluster; nothing was changed. To use it all "
-            "the same: troupe down, rename %s to store.old, troupe snapshot restore FILE",
-            job->successor.anew.dir);
+            "the same: `sudo troupe down`, then `sudo troupe snapshot restore FILE --set-aside`");
     case RESTORE_PLAN_NO_KEYS:
         return why_set(
             why, ERR_INVALID,

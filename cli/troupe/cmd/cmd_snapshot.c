@@ -1,8 +1,12 @@
 // snapshot: all keys of a running store into a file, as of one revision, and a new data folder from
 // it.
-#include "cli/troupe/cmd.h"
+#include "cli/troupe/accept/accept_state.h"
 #include "cli/troupe/admin/snapshot_ops.h"
+#include "cli/troupe/cmd.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
+#include "store/folder_link.h"
 #include "troupe/store.pb-c.h"
 
 // ---- save ---------------------------------------------------------------------------------------
@@ -54,8 +58,21 @@ static err_t status(const char *path, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
+// A damaged file must not displace the store.
+static err_t set_store_aside(const char *dir, const char *path, arena_t *arena, why_t *why) {
+    const char *kept = arena_printf(arena, "%s.before-%lld", dir, (long long)clock_wall_ms());
+    snapshot_content_t content;
+    if (fs_is_missing(dir)) return ERR_OK;
+    err_t err = snapshot_verify(arena, path, &content, why);
+    if (!err) err = offline_check_replaceable(dir, why);
+    if (!err) err = files_rename(files_real(), dir, kept, why);
+    if (!err) printf("The former store is in %s.\n", kept);
+    return err;
+}
+
 static err_t restore(const store_ops_t *o, const char *path, arena_t *arena, why_t *why) {
     const char *dir = arena_printf(arena, "%s/store", o->vars.data);
+    if (o->set_aside) dir = folder_link_follow(arena, dir);
     offline_anew_t anew = store_anew(o, dir);
     offline_made_t made = {0};
     if (o->dry_run) {
@@ -66,7 +83,10 @@ static err_t restore(const store_ops_t *o, const char *path, arena_t *arena, why
                    dir, o->vars.node);
         return err;
     }
-    err_t err = files_make_dir(files_real(), o->vars.data, why);
+    CLEANUP(close_fdp) int lock = -1;
+    err_t err = o->set_aside ? accept_lock_stopped(arena, &o->vars, &lock, why) : ERR_OK;
+    if (err == ERR_OK && o->set_aside) err = set_store_aside(dir, path, arena, why);
+    if (err == ERR_OK) err = files_make_dir(files_real(), o->vars.data, why);
     if (err == ERR_OK) err = offline_restore(&anew, path, &made, why);
     store_progress_end();
     if (err == ERR_OK)
@@ -82,7 +102,7 @@ err_t cmd_snapshot(int argc, char **argv, why_t *why) {
     const char *words[2];
     size_t len;
     bool is_save = argc > 1 && streq(argv[1], "save");
-    const option_t *options = is_save ? store_online_options : store_offline_options;
+    const option_t *options = is_save ? store_online_options : store_restore_options;
     err_t err = options_parse(options, argc - 1, argv + 1, &o, words, LENGTH_OF(words), &len, why);
     if (err != ERR_OK) return err;
     if (o.help)

@@ -16,8 +16,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images",
-                                           USER_DISKS_FOLDER};
+static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images", USER_DISKS_FOLDER,
+                                           DATA_ASIDE};
 
 // All that any release writes into the data folder. A user's disk may hold other files, too.
 static const char *const own_names[] = {
@@ -53,8 +53,10 @@ static const char *const own_names[] = {
     "last-start.yaml.given-up-*",
     "manifests-applied*",
     "manifests-disk",
+    "missing-volumes",
     "mounts",
     "opt",
+    "other-cluster",
     "pki",
     "pki.before-*",
     "pki.given-up-*",
@@ -79,6 +81,14 @@ static bool is_own(const char *name) {
         size_t len = strcspn(own_names[i], "*"); // it can only be the last character
         if (!strncmp(own_names[i], name, len) && (own_names[i][len] || !name[len])) return true;
     }
+    return false;
+}
+
+bool data_is_of_cluster(const char *name) {
+    static const char *const starts[] = {"closed-master", "flags.yaml", "last-start.yaml",
+                                         "pki",           "settings",   "store"};
+    for (size_t i = 0; i < LENGTH_OF(starts); i++)
+        if (has_prefix(name, starts[i])) return is_own(name);
     return false;
 }
 

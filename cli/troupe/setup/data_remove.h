@@ -8,7 +8,8 @@ typedef struct {
     bool deletes_volumes;
 } data_reset_t;
 
-#define DATA_VOLUMES "volumes" // holds local-path volumes, below the data folder
+#define DATA_VOLUMES "volumes"   // holds local-path volumes, below the data folder
+#define DATA_ASIDE   "set-aside" // see machine_aside.h
 
 // Unmounts what lies below the data folder and the run folder, which may be links. The user's disks
 // for volumes, backups and images stay.
@@ -22,6 +23,8 @@ void data_remove_logs(const char *data, const char *logs);
 // Deletes the files that Troupe has made, except the images, the volumes and the backups. A mount
 // point in them stays, and is an error.
 err_t data_remove(const char *data, why_t *why) MUST_USE;
+// Returns true for an entry of the data folder with a store, keys or settings.
+bool data_is_of_cluster(const char *name);
 // Adds the names of the other files that are left after data_remove, separated by commas.
 void data_list_others(const char *data, text_t *out);
 // Adds a line for each folder whose data data_remove cannot reach: a link to another place, or a

@@ -118,6 +118,6 @@ check_text "its own configuration is left, and its images" '^config/kubelet.yaml
 mkdir -p "$WORK"/w2/data/volumes/pvc-kept
 check_text "a start after the reset says that it founds a cluster" 'founds a NEW cluster' "$(cluster w2 up -d 2>&1)"
 rmdir "$WORK/w2/data/volumes/pvc-kept"; troupe w2 down --run-dir "$WORK/w2/run" > /dev/null; key=$(cat "$WORK/w2/data/pki/ca.key")
-check_text "a machine with another cluster does not become a master" 'has the store and the keys of another cluster' "$(join w2 --master 2>&1)"
+check_text "a machine with another cluster does not become a master" 'has the store and the keys of another cluster.*reset --set-aside' "$(join w2 --master 2>&1)"
 check "and keeps its keys" test "$key" = "$(cat "$WORK/w2/data/pki/ca.key")"
 check "it may join again" join w2

@@ -108,7 +108,13 @@ check_text "nor to one that the former master has made after that trial" 'manife
 sed -i /maxPodz/d "$WORK/m2/config/kubelet.yaml"
 check "the trial ends with a reset" t2 reset --yes --delete-data
 check_text "which leaves the settings, and the refusal" 'manifests of an earlier backup' "$(t2 restore "$WORK/latest.backup" --yes --node-ip "$NET.13")"
-mv "$WORK/m2/config" "$WORK/early-config"; mkdir "$WORK/m2/config"; lab_kubelet m2
+t2 restore "$WORK/early.backup" --yes --node-ip "$NET.13" > /dev/null; troupe m2 down --run-dir "$WORK/m2/run" > /dev/null
+mkdir -p "$WORK/m2/data/volumes/pvc-kept"; touch "$WORK/m2/config/backup.env"
+check_text "its advice needs no work by hand" 'troupe reset --set-aside' "$(t2 restore "$WORK/latest.backup" --yes)"
+check "that command empties the machine" t2 reset --yes --set-aside
+check "and keeps the store, the keys and the configuration" ls "$WORK"/m2/data/set-aside/*/{data/store/log,data/pki/ca.key,config/config.yaml}
+check "volumes and backup.env stay in place" rm -d "$WORK/m2/data/volumes/pvc-kept" "$WORK/m2/config/backup.env"
+lab_kubelet m2
 check "without those settings, the machine takes the master's place" t2 restore "$WORK/latest.backup" --yes --node-ip "$NET.13"
 check "with the later manifests" test -e "$WORK/m2/config/manifests/later.yaml"
 check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss -ltn | grep -F $NET.13:6443"

@@ -141,8 +141,8 @@ check_text "the empty machine is still empty" '^images$' "$(ls "$WORK/spare/data
 # ---- files of another cluster
 cluster spare init > /dev/null
 t spare backup "$WORK/foreign" > /dev/null; t spare snapshot save "$WORK/foreign.snap" > /dev/null
-check_text "a backup of another cluster is refused" 'a master of another cluster. Restore on' "$(restore m1 foreign)"
-check_text "so is its snapshot" 'this snapshot is of another cluster' "$(restore m1 foreign.snap)"
+check_text "a backup of another cluster is refused" 'a master of another cluster. Restore on.*reset --set-aside' "$(restore m1 foreign)"
+check_text "so is its snapshot" 'this snapshot is of another cluster.*snapshot restore FILE --set-aside' "$(restore m1 foreign.snap)"
 check_text "and it is not replaced" 'is of another cluster; choose another name' "$(t m1 backup "$WORK/foreign")"
 check "the cluster has served on" ctl get configmap later
 down spare; cluster spare reset --yes > /dev/null
