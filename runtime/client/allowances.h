@@ -20,7 +20,8 @@
 enum {
     ALLOWANCE_FACTOR = 8,
     ALLOWANCE_HALF_LIFE_MS = 2 * 24 * 3600 * 1000,
-    ALLOWANCE_WORKERS_MAX = 100, // each change is sent to every machine
+    ALLOWANCE_WORKERS_MAX = 100,   // each change is sent to every machine
+    ALLOWANCE_LONE_NODE_MS = 8000, // the timeout of a cluster's only node
 };
 
 typedef struct {

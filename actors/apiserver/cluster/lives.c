@@ -5,7 +5,7 @@
 #include "runtime/client/allowances.h"
 #include "troupe/pauses.pb-c.h"
 
-enum { CHECK_RETRY_MS = 100, LONE_TIMEOUT_MS = 8000 };
+enum { CHECK_RETRY_MS = 100 };
 
 enum { TIMER_LISTENERS, TIMER_GOSSIP, TIMER_CHECK };
 
@@ -107,7 +107,8 @@ int64_t lives_lone_timeout_ms(actor_t *me) {
     const lives_t *lives = module_state(me, MODULE_LIVES);
     const bool may_grow = lives->listening.len == 1 && lives->listening.at[0].asked_ms <= 0 &&
                           actor_timeouts(me) == &timeouts_standard && !lives->faults_ms;
-    return may_grow && map_len(&cluster_shared(me)->liveness.nodes) == 1 ? LONE_TIMEOUT_MS : 0;
+    return may_grow && map_len(&cluster_shared(me)->liveness.nodes) == 1 ? ALLOWANCE_LONE_NODE_MS
+                                                                         : 0;
 }
 
 // The nodes that reported since the last time, in one message.
@@ -152,7 +153,7 @@ void lives_on_alive(actor_t *me, const message_t *msg, const void *body) {
     if (who.node && !streq(who.node, or_empty(alive->node))) return;
     hear_node(me, alive->node, alive->incarnation, actor_now_ms(me));
     node_life_t *life = map_get(&cluster_shared(me)->liveness.nodes, or_empty(alive->node));
-    if (life) life->lone_timeout_ms = alive->lone_timeout_ms > 0 ? LONE_TIMEOUT_MS : 0;
+    if (life) life->lone_timeout_ms = alive->lone_timeout_ms > 0 ? ALLOWANCE_LONE_NODE_MS : 0;
     gossip_soon(me);
 }
 

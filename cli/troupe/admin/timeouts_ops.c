@@ -31,13 +31,15 @@ err_t timeouts_set(client_t *client, arena_t *arena, const timeouts_t *timeouts,
                        why);
 }
 
-const char *timeouts_describe(arena_t *arena, const char *name) {
+const char *timeouts_describe(arena_t *arena, const char *name, bool is_lone) {
     const timeouts_t *t = NULL;
     why_t why;
     if (timeouts_find(name, &t, &why))
         return arena_printf(arena, "%s with `troupe config set timeouts=NAME`", why.text);
+    const int64_t node_ms =
+        is_lone && t == &timeouts_standard ? ALLOWANCE_LONE_NODE_MS : t->node_silent_ms;
     return arena_printf(arena,
                         "%s timeouts: a node is NotReady after %g s, its pods are replaced %lld s "
                         "later",
-                        name, (double)t->node_silent_ms / 1000, (long long)t->toleration_s);
+                        name, (double)node_ms / 1000, (long long)t->toleration_s);
 }

@@ -11,5 +11,6 @@ err_t timeouts_get_map(client_t *client, arena_t *arena, const Core__ConfigMap *
 err_t timeouts_get(client_t *client, arena_t *arena, const char **ret_name, why_t *why) MUST_USE;
 err_t timeouts_set(client_t *client, arena_t *arena, const timeouts_t *timeouts,
                    why_t *why) MUST_USE;
-// Returns the name and what it means, in one line.
-const char *timeouts_describe(arena_t *arena, const char *name);
+// Returns the name and what it means, in one line. `is_lone`: for the only node of a cluster that
+// has no injected fault.
+const char *timeouts_describe(arena_t *arena, const char *name, bool is_lone);

@@ -105,7 +105,7 @@ err_t cluster_ops_change(arena_t *arena, topology_vars_t *vars, const cluster_ch
 void cluster_values_print_timeouts(arena_t *arena, const cluster_values_t *old,
                                    const cluster_values_t *now) {
     const timeouts_t *was = NULL, *is = NULL;
-    puts(timeouts_describe(arena, now->timeouts));
+    puts(timeouts_describe(arena, now->timeouts, false));
     if (timeouts_find(now->timeouts, &is, NULL)) return;
     if (timeouts_find(old->timeouts, &was, NULL) || was->toleration_s != is->toleration_s)
         puts("Existing pods keep their tolerations. `troupectl rollout restart` replaces them.");

@@ -175,7 +175,8 @@ static void ask_about_settings(client_t *client, arena_t *arena, cluster_status_
     if (err == ERR_NOT_FOUND) err = ERR_OK;
     if (!err && status->machines_len) err = timeouts_get_map(client, arena, &timeouts, &why);
     if (!was_read(status, "settings of the cluster", err, &why) || !status->machines_len) return;
-    status->timeouts = timeouts_describe(arena, allowances_setting(timeouts));
+    const bool is_lone = status->nodes_len == 1 && !(status->faults && status->faults->n_rules);
+    status->timeouts = timeouts_describe(arena, allowances_setting(timeouts), is_lone);
     const allowances_t all = allowances_parse(arena, timeouts);
     status->allowances = ARENA_ARRAY(arena, const char *, all.len + 1);
     status->allowances_len = all.len;
