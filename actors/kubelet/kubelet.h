@@ -24,6 +24,7 @@
 
 #define KUBELET_DNS_FILE     "dns-address" // in the data folder; see pod_dns.c
 #define KUBELET_CLUSTER_FILE "cluster-uid" // in the data folder of a worker; see kubelet_cluster.c
+#define KUBELET_OTHER_CLUSTER_FILE "other-cluster" // beside it, while the masters have another UID
 
 // The page with the node's real state, and the internal verb of `troupe` that prints it. With names
 // of Services behind the slash, the page has their addresses instead.

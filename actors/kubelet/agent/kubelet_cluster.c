@@ -9,6 +9,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/needed_disks.h"
+#include <unistd.h>
 
 enum { UNREADY_MS = 100 }; // no message is sent while no API server is ready
 
@@ -21,6 +22,11 @@ typedef struct {
 static const char *record_path(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     return arena_printf(actor_arena(me), "%s/" KUBELET_CLUSTER_FILE, self->args.data_dir);
+}
+
+static const char *other_cluster_path(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    return arena_printf(actor_arena(me), "%s/" KUBELET_OTHER_CLUSTER_FILE, self->args.data_dir);
 }
 
 // On a master the store decides: `troupe up` has checked that it is the machine's own.
@@ -44,6 +50,7 @@ bool kubelet_allow_registration(actor_t *me) {
 
 static void confirm(actor_t *me) {
     kubelet_cluster_t *k = module_state(me, MODULE_CLUSTER);
+    if (!k->is_confirmed) (void)unlink(other_cluster_path(me));
     k->is_confirmed = true;
     k->is_reported = false;
     if (k->holds_node) kubelet_register_now(me);
@@ -71,6 +78,10 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         confirm(me);
         return;
     }
+    why_t why;
+    // `troupe accept cluster` needs this file. It is empty, so that a full disk has room for it.
+    if (!k->is_reported && fs_replace(other_cluster_path(me), "", 0, 0644, &why))
+        log_warn(actor_address(me), "%s", why.text);
     if (!k->is_reported)
         log_error(actor_address(me),
                   "the masters run another cluster than this node's, so its pods and rules stay as "

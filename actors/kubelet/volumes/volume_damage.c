@@ -56,8 +56,22 @@ static const volume_folder_t *find_namesake(const volume_sweep_t *s,
     return best;
 }
 
+// `troupe accept loss` needs the mark on a node that has lost the volume's record, too.
+static void mark_missing(const volume_sweep_t *s, const Node__LocalVolume *volume,
+                         bool is_missing) {
+    const char *mark = arena_printf(s->arena, VOLUME_MISSED, s->data_dir, volume->folder);
+    if (!is_missing)
+        (void)unlink(mark);
+    else if (fs_is_missing(mark) &&
+             !fs_make_dirs(arena_printf(s->arena, VOLUME_MISSED, s->data_dir, ""), 0700, NULL))
+        (void)!fs_replace(mark, "", 0, 0600, NULL);
+}
+
 void sweep_report_if_missing(volume_sweep_t *s, const Node__LocalVolume *volume) {
-    if (volume->is_replicated || !sweep_lacks_folder(s, volume)) return;
+    if (volume->is_replicated) return;
+    const bool is_missing = sweep_lacks_folder(s, volume);
+    mark_missing(s, volume, is_missing);
+    if (!is_missing) return;
     const char *folder = arena_printf(s->arena, "%s/%s", s->all.root, volume->folder);
     const volume_folder_t *namesake = find_namesake(s, volume);
     why_t why;

@@ -34,6 +34,10 @@
 #define VOLUME_OLDER      "%s/" VOLUME_RECORDS "/.%s.older"   // the same
 #define VOLUME_INODE      "%s/" VOLUME_RECORDS "/.%s.inode"   // the same
 
+// An empty file says that this node has reported the folder as missing. It takes DATA and a name,
+// because DATA/volumes may be lost, too.
+#define VOLUME_MISSED     "%s/missing-volumes/%s"
+
 #define VOLUME_LOCAL_COPY "local-"
 
 typedef struct {

@@ -129,6 +129,21 @@ static bool has_user(const accepted_loss_t *l, const char *folder) {
     return !stat(data, &st) && volume_user_of_inode(data, st.st_ino);
 }
 
+// On another node an empty folder could later be taken for the volume's data.
+static err_t check_own_volume(const accepted_loss_t *l, const char *root, const char *folder,
+                              why_t *why) {
+    const char *name = strrchr(folder, '/') + 1;
+    if (!fs_is_missing(folder) ||
+        !fs_is_missing(arena_printf(l->arena, "%s/" VOLUME_RECORDS "/%s", root, name)) ||
+        !fs_is_missing(arena_printf(l->arena, VOLUME_MISSED, l->vars->data, name)))
+        return ERR_OK;
+    return why_set(
+        why, ERR_CONFLICT,
+        "nothing was changed: this node has no record of the volume %s. Type the command "
+        "on the node that `troupe status` names",
+        name);
+}
+
 // The path is the volume's folder, the file of a sized volume, or the folder in that file.
 static err_t lose_volume_data(const accepted_loss_t *l, why_t *why) {
     const char *root = arena_printf(l->arena, "%s/" VOLUMES_FOLDER, l->vars->data);
@@ -144,6 +159,8 @@ static err_t lose_volume_data(const accepted_loss_t *l, why_t *why) {
          (is_at(l, root, "/pvc-*/" SIZED_VOLUME_MOUNT "/data") && is_mount_of_volume(above)));
     if (!is_image && !is_folder) return ERR_NOT_FOUND;
     if (volume_folders_check_disk(root, why)) return ERR_IO;
+    if (check_own_volume(l, root, is_at(l, root, "/pvc-*") ? l->path : above, why))
+        return ERR_CONFLICT;
     if (is_image && has_user(l, above))
         return why_set(why, ERR_CONFLICT,
                        "a pod still has the volume's data. Copy them out, and delete that pod");

@@ -151,8 +151,14 @@ err_t accept_store(arena_t *arena, const topology_vars_t *vars, const char *path
 
 err_t accept_cluster(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
     if (!data_record_is_of_worker(vars)) return ERR_NOT_FOUND;
-    return report(remove_mark(arena, vars->data, KUBELET_CLUSTER_FILE, why),
-                  "At its next start this worker ends the pods that its masters do not have.");
+    const char *mark = arena_printf(arena, "%s/" KUBELET_OTHER_CLUSTER_FILE, vars->data);
+    if (fs_is_missing(mark))
+        return why_set(
+            why, ERR_CONFLICT,
+            "nothing was changed: this worker has not found another cluster at its masters");
+    const err_t err = remove_mark(arena, vars->data, KUBELET_CLUSTER_FILE, why);
+    if (!err) (void)unlink(mark);
+    return report(err, "At its next start this worker ends the pods that its masters do not have.");
 }
 
 err_t accept_original(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {

@@ -63,6 +63,19 @@ static const char *keys_of(arena_t *arena, const char *dir, const char *store) {
     return first;
 }
 
+// Renames the settings if the folder of keys `kept` has got no copy of them.
+static err_t keep_settings(arena_t *arena, const topology_vars_t *vars, const char *kept,
+                           why_t *why) {
+    const char *path = settings_shared_file(arena, vars_settings(vars));
+    const char *aside = arena_printf(arena, "%s%s", path, strrchr(kept, '.'));
+    if (fs_is_missing(path) ||
+        !fs_is_missing(arena_printf(arena, "%s/" SETTINGS_SHARED_FILE, kept)))
+        return ERR_OK;
+    const err_t err = files_rename(files_real(), path, aside, why);
+    if (!err) printf("%s is called %s now.\n", path, aside);
+    return err;
+}
+
 // The former keys keep their name until the last step, so an interrupted call finds them again.
 err_t former_keys_bring_back(arena_t *arena, const topology_vars_t *vars, const char *store,
                              why_t *why) {
@@ -78,6 +91,7 @@ err_t former_keys_bring_back(arena_t *arena, const topology_vars_t *vars, const 
     }
     if (!err && !fs_is_missing(settings)) {
         err = fs_read(settings, KEYRING_FILE_MAX_BYTES, &json, why);
+        if (!err) err = keep_settings(arena, vars, kept, why);
         if (!err) err = shared_settings_store(vars, text_str(&json), why);
         if (!err) (void)unlink(settings);
     }

@@ -14,6 +14,7 @@ both_up() { t m1 up -d --wait 1; t m2 up -d --wait 1; until_true 60 t m2 status;
 # ---- the only master loses its CA
 cluster m1 init > /dev/null
 t m1 rotate secrets > /dev/null; ctl create secret generic word --from-literal=a=b > /dev/null
+check_text "status names the timeout of the only node" 'NotReady after 8 s' "$(await 60 ctl get node m1; t m1 status)"
 check_text "keys are not changed while Troupe runs" 'troupe down' "$(t m1 accept keys)"
 down m1
 for file in data/last-start.yaml config/topology.yaml config/keys/m1.cert_secret data/store data/pki data; do
@@ -23,6 +24,10 @@ mv "$WORK"/m1/config/config.yaml{,.right} 2> /dev/null; echo 'eventTTL: many' > 
 check_text "nor for a mistake in config.yaml" 'nothing was changed' "$(t m1 accept loss "$WORK/m1/config/topology.yaml")"
 rm "$WORK/m1/config/config.yaml"; mv "$WORK"/m1/config/config.yaml{.right,} 2> /dev/null
 for word in data cluster original settings ports; do check_text "there is no $word to accept" 'nothing was changed' "$(t m1 accept $word)"; done
+for path in pvc-other pvc-other/disk.img; do
+    check_text "$path of another node is not given up" 'nothing was changed: .*no record' "$(t m1 accept loss "$WORK/m1/data/volumes/$path")"
+done
+check "and is not made" test ! -e "$WORK/m1/data/volumes/pvc-other"
 rm "$WORK"/m1/data/pki/{keyring,ca.key}
 check "a lost CA is given up as advised" obey m1
 check "the master starts" t m1 up -d
@@ -69,7 +74,8 @@ check_text "is not taken without a question" 'LOSE CHANGES.*nothing was changed'
 check "and the present one still serves" both_up
 
 ends_without_cluster "m1 is reset"
-down m1 m2
+down m1 m2; truncate -s 100M "$WORK/m1/data/settings/cluster.json"
 check_text "what was given up comes back with its keys" 'settings of .*pki.given-up' "$(t m1 accept store "$WORK"/m1/data/store.given-up-*)"
+check_text "settings that cannot be read are kept" given-up "$(find "$WORK/m1/data/settings" -name 'cluster.json*' -size 100M)"
 t m1 reset --yes > /dev/null
 check "a reset leaves no keys" prints_no_line . find "$WORK/m1" -name ca.key

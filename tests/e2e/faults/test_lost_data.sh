@@ -179,6 +179,10 @@ check "the worker says that this is not its cluster" until_true 60 logs w1 'the 
 down w1; : > "$WORK/w1/data/troupe.log"; t w1 up -d --wait 1 > /dev/null
 check "also after a restart" until_true 60 logs w1 'the masters run another cluster'
 check "status on the master names it" until_true 60 status_says m1 'The worker w1 belongs to another cluster.*troupe restore FILE.*accept cluster'
+down w1; cp "$WORK/w1/data/cluster-uid" "$WORK/cluster-uid"
+check "the worker takes that advice" eval "t w1 accept cluster && test ! -e $WORK/w1/data/cluster-uid"
+cp "$WORK/cluster-uid" "$WORK/w1/data"; : > "$WORK/w1/data/troupe.log"; t w1 up -d --wait 1 > /dev/null
+await 60 logs w1 'the masters run another cluster'
 check_text "it does not register" NotFound "$(ctl get node w1 2>&1)"
 check "its pod and its service stay" serves 30080 good
 check_text "and so does its policy" "\\b$db\\b" "$(on w1 nft list table inet troupe_policy)"
@@ -188,6 +192,10 @@ check "that of the real cluster stays" test -e "$backup"
 check "it is restored" restore
 check "and the worker follows by itself" until_true 60 db_is closed
 check "with the containers that it had" restarted
+down w1
+check_text "a healthy worker accepts no other cluster" 'nothing was changed: .*not found another cluster' "$(t w1 accept cluster)"
+check "and keeps its record" cmp "$WORK/cluster-uid" "$WORK/w1/data/cluster-uid"
+t w1 up -d > /dev/null
 
 # ---- the disk of the data folder is not mounted
 cp "$backup" "$WORK/kept.backup"; backup=$WORK/kept.backup

@@ -182,7 +182,11 @@ check "a container that restarts waits for its folder" until_true 60 has_event "
 check "or for its file" until_true 60 has_event "pod/sized .*disk.img is missing"
 on w1 mv "$VOLUMES/.away.img" "$image"
 check "status names the missing folder" until_true 120 status_has 'of claim default/plain is missing'
-on w1 mv -T "$VOLUMES/.away" "$folder"
+check_text "another node does not accept that loss" 'nothing was changed: .*no record' \
+    "$(troupe m1 accept loss "$WORK/m1/data/volumes/${folder##*/}" --data "$WORK/m1/data" 2>&1)"
+check "and makes no folder" test ! -e "$WORK/m1/data/volumes/${folder##*/}"
+check "its node does, also without the volume's record" eval "on w1 rm $VOLUMES/.claims/${folder##*/} && troupe w1 accept loss $folder --data $WORK/w1/data"
+on w1 mv -T "$VOLUMES/.away" "$folder"; end_container plain
 check_text "and then has its data" '^\[word\] one \[word\] two$' "$(content default plain) $(content default sized)"
 
 # ---- a PersistentVolume that is deleted by force
