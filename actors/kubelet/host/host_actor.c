@@ -185,11 +185,15 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     const char *cgroup = wanted.n_cgroups ? wanted.cgroups[0] : "";
     const Node__HostRemove cgroups = {.n_cgroups = wanted.n_cgroups, .cgroups = wanted.cgroups};
     if (!host_remove(&cgroups, NULL, 0) && !is_given_up(me, cgroup)) {
-        actor_fail(me, msg, ERR_UNAVAILABLE, "the cgroup still has processes");
+        actor_fail(me, msg, ERR_CONFLICT, "the cgroup still has processes");
         return;
     }
     free(map_remove(&self->busy_cgroups, cgroup));
     wanted.n_cgroups = 0;
+    if (!wanted.n_paths && is_empty(wanted.image_volumes_of) && is_empty(wanted.links_of)) {
+        actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
+        return;
+    }
     if (fail_for_files(me, msg)) return; // that thread would make the pod's folder again
     if (pod_logs_remove(actor_arena(me), self->args.pod_log_dir, &wanted))
         log_links_remove_broken(self->args.log_link_dir, self->args.pod_log_dir);

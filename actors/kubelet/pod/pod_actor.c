@@ -382,7 +382,8 @@ static bool is_reading_termination_message(const pod_t *self) {
 static void settle(actor_t *me) {
     pod_t *self = actor_state(me);
     SUSPECT_MARK(pod_suspect(self->record));
-    if (!self->pod || !self->stirred || is_reading_termination_message(self)) return;
+    if (!self->pod || !self->stirred) return;
+    if (pod_remains_is_checking(self) || is_reading_termination_message(self)) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
     fail_if_lost(me);

@@ -246,7 +246,7 @@ static Cri__PodSandboxConfig *sandbox_config(const pod_scene_t *scene, uint32_t 
 // ---- actions ----------------------------------------------------------------------------------
 static void run_sandbox(actor_t *me, uint32_t attempt) {
     pod_t *self = actor_state(me);
-    if (pod_remains_may_run(self) || pod_grants_hold_sandbox(me)) return;
+    if (pod_grants_hold_sandbox(me)) return;
     pod_scene_t scene = pod_scene_of(self, me);
     if (self->sandboxes.len)
         pod_event(me, NULL, "Normal", "SandboxChanged",
@@ -310,7 +310,6 @@ static void remove_sandbox(actor_t *me, const char *id) {
 // Three steps: its files of variables are read, the host makes its files, the runtime creates it.
 static void create(actor_t *me, const pod_action_t *a) {
     pod_t *self = actor_state(me);
-    if (pod_remains_may_run(self)) return;
     self->members.at[a->member].busy = true;
     pod_env_files_forget(&self->more.at[a->member]);
     pod_create_next(me, a->member, a->attempt, a->id);

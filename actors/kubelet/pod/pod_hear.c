@@ -110,7 +110,7 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     pod_t *self = actor_state(me);
     const Cri__ContainerStatus *s = body->status;
     size_t at = pod_container_at(self, op->id);
-    if (at == SIZE_MAX || !s) return;
+    if (at == SIZE_MAX || !s || self->containers_more.at[at].remains == POD_REMAINS_FOUND) return;
     pod_container_t *c = &self->containers.at[at];
     // Answers overtake each other: an older one takes no end back.
     if (c->state == CONTAINER_EXITED && s->state != CRI__CONTAINER_STATE__CONTAINER_EXITED) return;
@@ -133,7 +133,7 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     if (c->state == CONTAINER_EXITED) {
         c->stopping = false;
         c->busy &= had_ended; // a removal goes on
-        pod_remains_end(me, at);
+        pod_remains_check(me, at);
         if (!c->cut_off) notice_end(me, at);
     } else {
         seek_end(me, at);
@@ -143,7 +143,10 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
 static void container_gone(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     size_t at = pod_container_at(self, id);
-    if (at != SIZE_MAX) pod_drop_container(self, at, true, actor_wall_ms(me));
+    if (at == SIZE_MAX) return;
+    pod_remains_check(me, at);
+    if (self->containers_more.at[at].remains == POD_REMAINS_NONE)
+        pod_drop_container(self, at, true, actor_wall_ms(me));
 }
 
 static void heard_containers(actor_t *me, const op_t *op, const Cri__ListContainersResponse *body) {
@@ -173,7 +176,7 @@ static void heard_containers(actor_t *me, const op_t *op, const Cri__ListContain
         bool seen = self->containers_more.at[i].since > op->number;
         for (size_t k = 0; k < body->n_containers && !seen; k++)
             seen = streq(body->containers[k]->id, self->containers.at[i].id);
-        if (!seen) pod_drop_container(self, i, true, actor_wall_ms(me));
+        if (!seen) container_gone(me, self->containers.at[i].id);
     }
 }
 
@@ -595,7 +598,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_MOUNTS_GROUP: pod_mounts_answered(me, op, body); break;
     case OP_VOLUMES: pod_mounts_release(me); break;
     case OP_REMAINS_PAUSE: pod_remains_retry(me, op); break;
-    case OP_REMAINS:
+    case OP_REMAINS: pod_remains_removed(me, op); break;
     case OP_LOGS:
     case OP_RELEASE_MOUNTS: break;
     case OP_RESIZE_CGROUP:
@@ -736,7 +739,7 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_POLICY_RULES: pod_policies_failed(me, op, err, why); break;
     case OP_TELL: actor_timer(me, POD_TAG_TELL, POD_EXIT_LOOK_MS); break;
     case OP_REMAINS:
-    case OP_REMAINS_PAUSE: pod_remains_failed(me, op); break;
+    case OP_REMAINS_PAUSE: pod_remains_failed(me, op, err); break;
     case OP_LOGS: // they go with the pod then
     case OP_MESSAGE:
     case OP_LOG_TAIL: break;

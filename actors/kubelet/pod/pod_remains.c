@@ -1,7 +1,15 @@
-// pod_remains - kills the processes of a container that the runtime has lost.
+// pod_remains - confirms the end of a container: it has ended only when its cgroup is gone.
 //
-// After the exit of a shim, containerd 2 reports its containers as ended, but leaves them running.
-// So their cgroups are removed before the pod gets another sandbox or container.
+// The runtime's report is not enough. After the exit of a shim, containerd 2 reports its containers
+// as ended, but leaves them running. So host/NODE removes the cgroup of each container that the
+// runtime reports as ended or no longer has. That kills the processes in it.
+//
+//     UNCHECKED ──► CHECKING ──────────────────► NONE
+//                      └── has processes ──► FOUND ──┘
+//
+// During CHECKING the pod performs and reports nothing. That takes one message if the runtime has
+// removed the cgroup, as it usually has. During FOUND the container counts as one that is being
+// stopped, and the rest of the pod goes on.
 #include "actors/kubelet/pod/pod_state.h"
 
 static void ask_removal(actor_t *me, const char *id) {
@@ -15,27 +23,50 @@ static void ask_removal(actor_t *me, const char *id) {
     pod_ask_runtime(me, pod_op(self, OP_REMAINS, id, NULL), &request.base, POD_CALL_TIMEOUT_MS);
 }
 
-// These are the codes that containerd makes up. The shim may also have died during the start.
-void pod_remains_end(actor_t *me, size_t at) {
-    enum { EXIT_START_ERROR = 128, EXIT_KILLED = 137, EXIT_UNKNOWN = 255 };
+void pod_remains_check(actor_t *me, size_t at) {
     pod_t *self = actor_state(me);
-    const int code = self->containers.at[at].exit_code;
-    if (self->args->kubelet->simulated || self->containers_more.at[at].ended_remains) return;
-    if (code != EXIT_START_ERROR && code != EXIT_KILLED && code != EXIT_UNKNOWN) return;
-    self->containers_more.at[at].ended_remains = true;
-    ask_removal(me, self->containers.at[at].id);
+    pod_remains_t *remains = &self->containers_more.at[at].remains;
+    if (*remains != POD_REMAINS_UNCHECKED) return;
+    *remains = self->args->kubelet->simulated ? POD_REMAINS_NONE : POD_REMAINS_CHECKING;
+    if (*remains == POD_REMAINS_CHECKING) ask_removal(me, self->containers.at[at].id);
 }
 
-void pod_remains_failed(actor_t *me, const op_t *op) {
-    const op_t *pause = pod_op(actor_state(me), OP_REMAINS_PAUSE, op->id, NULL);
+void pod_remains_removed(actor_t *me, const op_t *op) {
+    pod_t *self = actor_state(me);
+    const size_t at = pod_container_at(self, op->id);
+    if (at == SIZE_MAX) return;
+    self->containers_more.at[at].remains = POD_REMAINS_NONE;
+    // The runtime's report of the end was ignored, so it is requested again.
+    if (self->containers.at[at].state != CONTAINER_EXITED) pod_ask_container(me, op->id);
+}
+
+static void count_as_stopping(actor_t *me, size_t at) {
+    pod_t *self = actor_state(me);
+    pod_container_t *c = &self->containers.at[at];
+    self->containers_more.at[at].remains = POD_REMAINS_FOUND;
+    c->state = CONTAINER_RUNNING;
+    c->busy = c->stopping = true;
+    c->cut_off = false;
+    c->hooking |= !c->started_ms; // a start that has failed is never reported as running
+    const size_t member = pod_member_at(self, c->name);
+    const pod_view_t view = pod_view_of(self, me);
+    if (member != SIZE_MAX && pod_newest(&view, &self->members.at[member]) == c)
+        self->members.at[member].ready = false;
+}
+
+void pod_remains_failed(actor_t *me, const op_t *op, err_t err) {
+    pod_t *self = actor_state(me);
+    const size_t at = pod_container_at(self, op->id);
+    if (at == SIZE_MAX) return;
+    if (err == ERR_CONFLICT) count_as_stopping(me, at);
+    const op_t *pause = pod_op(self, OP_REMAINS_PAUSE, op->id, NULL);
     actor_timer(me, POD_TAG_OP + pause->number, POD_EXIT_LOOK_MS);
 }
 
 void pod_remains_retry(actor_t *me, const op_t *pause) { ask_removal(me, pause->id); }
 
-bool pod_remains_may_run(const pod_t *self) {
-    for (size_t i = 0; i < self->ops.len; i++)
-        if (self->ops.at[i].kind == OP_REMAINS || self->ops.at[i].kind == OP_REMAINS_PAUSE)
-            return true;
+bool pod_remains_is_checking(const pod_t *self) {
+    for (size_t i = 0; i < self->containers_more.len; i++)
+        if (self->containers_more.at[i].remains == POD_REMAINS_CHECKING) return true;
     return false;
 }

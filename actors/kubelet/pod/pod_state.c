@@ -312,7 +312,9 @@ void pod_recall_finished(pod_t *self, actor_t *me) {
         pod_set_text(&c->message, lost.message);
         pod_set_text(&c->image, lost.image);
         pod_set_text(&c->image_ref, lost.image_ref);
-        self->containers_more.at[c - self->containers.at].noticed_end = true;
+        container_more_t *more = &self->containers_more.at[c - self->containers.at];
+        more->noticed_end = true;
+        more->remains = POD_REMAINS_NONE;
     }
 }
 

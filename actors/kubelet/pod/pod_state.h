@@ -171,10 +171,19 @@ typedef struct {
     bool has_new_image; // the fields about its image and its back-offs are still of the old one
 } member_more_t;
 
+// The processes that an ended container may have left in its cgroup (pod_remains.c).
+typedef enum {
+    POD_REMAINS_UNCHECKED,
+    POD_REMAINS_CHECKING,
+    POD_REMAINS_FOUND,
+    POD_REMAINS_NONE,
+} pod_remains_t;
+
 // What is known of a container beside the plan's part; same index.
 typedef struct {
     uint64_t since;
-    bool message_read, noticed_end, ended_remains;
+    bool message_read, noticed_end;
+    pod_remains_t remains;
     int64_t end_look_ms;    // its end was told: looked for this much later, until it shows; 0: none
     int64_t drain_until_ms; // monotonic; its drain is asked for again until then; 0: it is not
     int64_t drain_grace_s;
@@ -421,10 +430,11 @@ void pod_grants_answered(actor_t *me, const op_t *op, const void *body);
 void pod_grants_refused(actor_t *me, const char *why); // for the sandbox
 
 // ---- processes that the runtime has lost (pod_remains.c) ----------------------------------------
-void pod_remains_end(actor_t *me, size_t at); // it is reported as ended
-void pod_remains_failed(actor_t *me, const op_t *op);
+void pod_remains_check(actor_t *me, size_t at); // the runtime reports it as ended, or has lost it
+void pod_remains_removed(actor_t *me, const op_t *op);
+void pod_remains_failed(actor_t *me, const op_t *op, err_t err);
 void pod_remains_retry(actor_t *me, const op_t *pause);
-bool pod_remains_may_run(const pod_t *self); // nothing may be created
+bool pod_remains_is_checking(const pod_t *self);
 
 // ---- limits of disk space (pod_evict.c) ---------------------------------------------------------
 void pod_storage_watch(actor_t *me, int64_t busy_ms); // `busy_ms`: what the last measurement took

@@ -99,6 +99,25 @@ run cut 7016 '' 'runtimeClassName: wrapped'
 check "a pod whose shim dies in its start runs" until_true 120 is_ready cut
 check "once" test "$(process_of 7016 | wc -l) $(wc -l < "$WORK/starts")" = "1 4"
 
+# A process that writes to a frozen file system does not exit after SIGKILL.
+frozen=$WORK/frozen; mkdir "$frozen"; truncate -s 16M "$frozen.img"; mkfs.ext4 -q "$frozen.img"; on m1 mount -o loop "$frozen.img" "$frozen"
+run job 7017 '' 'restartPolicy: Never, volumes: [{name: v, hostPath: {path: /tmp}}]'; await 30 is_ready job
+job_is() { ctl get pod job -o jsonpath='{.status.phase} {.status.containerStatuses[0].ready} {.status.containerStatuses[0].state}' | grep -E "$1"; }
+job=$(process_of 7017) shim=$(shim_of 7017)
+on m1 fsfreeze -f "$frozen"
+trap 'trap "" INT TERM; on m1 fsfreeze -u "$frozen"; exit 130' INT TERM # else the host cannot end
+on m1 sh -c '(for group in $(find /sys/fs/cgroup -type d -name "$1"); do echo 0 > "$group/cgroup.procs"; done; exec touch "$0/file") > /dev/null 2>&1 &' \
+    "$frozen" "$(on m1 grep -oEm1 '[0-9a-f]{64}$' "/proc/$job/cgroup")"
+await 30 on m1 pgrep -fr D "^touch $frozen"
+on m1 kill -9 "$shim"
+await 120 job_is ' false '; wait_s 2
+check "a container that has a process left has not ended" job_is '^Running false .*running'
+m1_stop; m1_up > /dev/null; await 60 m1_ready; wait_s 3
+check "nor after a restart of Troupe" job_is '^Running false .*running'
+on m1 fsfreeze -u "$frozen"
+check "its pod fails when that process has exited" until_true 30 job_is '^Failed false .*terminated'
+check "and nothing of it runs" eval '! process_of 7017'
+
 # ---- no sharing --------------------------------------------------------------------------------------------------
 exec {trial}> "$WORK/m1/run/upgrade-trial"; flock "$trial"
 run early 7013
