@@ -18,7 +18,10 @@ static bool falls_back(int result) {
 
 int fs_open(const char *path, int flags, mode_t mode) {
     int fd = open(path, flags | O_CLOEXEC, mode);
-    return falls_back(fd) ? fallback_fn(FS_CALL_OPEN, path, NULL, flags, mode) : fd;
+    if (falls_back(fd)) fd = fallback_fn(FS_CALL_OPEN, path, NULL, flags, mode);
+    // A new access time is a write to the disk. Only the file's owner and root may turn it off.
+    if (fd >= 0 && (flags & O_ACCMODE) == O_RDONLY) (void)fcntl(fd, F_SETFL, flags | O_NOATIME);
+    return fd;
 }
 
 int fs_unlink(const char *path) {

@@ -8,7 +8,7 @@
 
 // ---- files that a confined process reaches only through its keeper ------------------------------
 // As open(2) with O_CLOEXEC, unlink(2), rename(2) and lstat(2): -1 and errno. The functions that
-// read use fs_open.
+// read use fs_open. A file that is opened only for reading keeps its access time, where permitted.
 int fs_open(const char *path, int flags, mode_t mode);
 int fs_unlink(const char *path);
 int fs_rename(const char *from, const char *to);

@@ -1,6 +1,7 @@
 #include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include "support/scratch.h"
+#include <fcntl.h>
 #include <glob.h>
 #include <limits.h>
 #include <sys/stat.h>
@@ -48,6 +49,17 @@ Test(fs, a_failed_write_changes_nothing_and_leaves_nothing)
     cr_expect_eq(fs_create("key", "new", 3, 0600, NULL), ERR_EXISTS);
     cr_expect(holds("key", "old", 0600));
     cr_expect_eq(fs_write("/dev/full", "1", 1, NULL), ERR_DISK_FULL);
+}
+
+Test(fs, reading_keeps_the_access_time)
+{
+    const struct timespec times[] = {{.tv_sec = 1}, {.tv_nsec = UTIME_OMIT}};
+    struct stat st;
+    cr_assert_not(fs_replace_unsynced("a", "1", 1, 0600, NULL));
+    cr_assert_not(utimensat(AT_FDCWD, "a", times, 0));
+    cr_assert(holds("a", "1", 0600));
+    cr_assert_not(stat("a", &st));
+    cr_expect_eq(st.st_atim.tv_sec, 1);
 }
 
 Test(fs, reading_stops_at_the_limit)
