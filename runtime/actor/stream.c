@@ -446,9 +446,11 @@ static bool is_within_process(stage_t *s, const ask_t *ask) {
     return route_known(server) && !server->place.link && !server->place.process;
 }
 
+// Pings at a multiple of the period, as actor_beat does. The pings of a machine and the reports of
+// its node then share the wake-ups of the links and of the API server.
 static void ping_later(stage_t *s) {
-    if (s->streams.len && s->ping.slot == ALARM_OFF)
-        alarms_set(&s->alarms, &s->ping, s->clocks.monotonic_us + PING_EVERY_US);
+    const int64_t at_us = (s->clocks.monotonic_us / PING_EVERY_US + 1) * PING_EVERY_US;
+    if (s->streams.len && s->ping.slot == ALARM_OFF) alarms_set(&s->alarms, &s->ping, at_us);
 }
 
 void stream_ping_all(stage_t *s) {
