@@ -18,6 +18,8 @@ host_with_disk() { # NAME LAST-BYTE
         mount -o loop "$WORK/$1.img" "$data" && rmdir "$data/lost+found" || exit 1
     DEVICE[$1]=$(basename "$(findmnt -no SOURCE "$data")")
     host_add "$1" "$2"; lab_kubelet "$1"
+    # The proxy reads this folder every minute. On the machine it has the files of every earlier lab.
+    mkdir -p /var/lib/cni/results && host_empty_folder "$1" /var/lib/cni/results || exit 1
 }
 device_counters() { awk '{print $5, $7}' "/sys/block/${DEVICE[$1]}/stat"; } # HOST: write requests, sectors
 switches() { # HOST: a line "TID NAME COUNT" for each thread
