@@ -5,12 +5,13 @@
 #   sudo tests/bench/pods.sh [ROUNDS]     3 rounds of 20 pods unless said
 #
 # Variables: ONLY="released packages file"
+#            WORKLOADS=5 divides the pods among five Deployments, so that they share shims. The default is 1.
 #            PROFILE=DIR writes a file of `perf record` for each machine. `perf report --sort comm` has the shares.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../../scripts/lib/programs.sh"
 [ -z "${PROFILE:-}" ] || need_programs "apt install linux-perf" perf
 . "$(dirname "$0")/../e2e/lab.sh"
-ROUNDS=${1:-3} PODS=20
+ROUNDS=${1:-3} PODS=20 WORKLOADS=${WORKLOADS:-1}
 read -ra systems <<< "${ONLY:-released packages file}"
 lab_new
 declare -A BIN_OF=([packages]=$BIN)
@@ -32,25 +33,26 @@ start() { # HOST
         echo $BASHPID > "$COUNTERS/$LAB-$1/system/cgroup.procs" && BIN=${BIN_OF[$1]} cluster "$1" up -d > /dev/null
     ) || exit 1
     await 30 kube "$1" wait --for=condition=Ready "node/$1" --timeout=5s || exit 1
-    kube "$1" create -f - > /dev/null << 'END' || exit 1
-{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 0, selector: {matchLabels: {app: web}},
- template: {metadata: {labels: {app: web}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: c, image: nginx, imagePullPolicy: IfNotPresent}]}}}}
----
-{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+    for i in $(seq "$WORKLOADS"); do kube "$1" create -f - > /dev/null << END || exit 1; done
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: web$i}, spec: {replicas: 0, selector: {matchLabels: {app: web, part: p$i}},
+ template: {metadata: {labels: {app: web, part: p$i}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: c, image: nginx, imagePullPolicy: IfNotPresent}]}}}}
 END
+    kube "$1" create -f - > /dev/null <<< '{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}' || exit 1
     scale "$1" 1
 }
 kube() { BIN=${BIN_OF[$1]} ctl_on "$@"; } # HOST WORD…
-has_shims() { [ "$(on "$1" pgrep -cx containerd-shim)" = "$2" ]; } # HOST COUNT
-scale() { # HOST PODS
-    kube "$1" scale deployment/web --replicas="$2" > /dev/null && kube "$1" rollout status deployment/web --timeout=300s > /dev/null &&
-        await 120 has_shims "$1" "$2" || exit 1
+has_tasks() { [ "$(on "$1" sh -c 'ls -d "$0"/*task/k8s.io/*' "$WORK/$1/run/containerd" | wc -l)" = "$2" ]; } # HOST COUNT
+scale() { # HOST REPLICAS
+    local i
+    for i in $(seq "$WORKLOADS"); do kube "$1" scale "deployment/web$i" --replicas="$2" > /dev/null || exit 1; done
+    for i in $(seq "$WORKLOADS"); do kube "$1" rollout status "deployment/web$i" --timeout=300s > /dev/null || exit 1; done
+    await 120 has_tasks "$1" $((2 * $2 * WORKLOADS)) || exit 1
 }
 measure() { # HOST
     local before profiler=
     if [ -n "${PROFILE:-}" ]; then perf record -q -a -e cpu-clock -G "$LAB-$1" -o "$PROFILE/$1" & profiler=$!; wait_s 2; fi
     before=$(cpu_us "$1")
-    scale "$1" $((PODS + 1)); wait_s 1
+    scale "$1" $((PODS / WORKLOADS + 1)); wait_s 1
     echo "$1 $((($(cpu_us "$1") - before) / PODS))" >> "$WORK/results"
     [ -z "$profiler" ] || { kill "$profiler"; wait "$profiler"; }
     scale "$1" 1; wait_s 2
