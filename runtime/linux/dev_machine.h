@@ -7,12 +7,16 @@
 
 // A file in the folder of any cluster of `troupe dev`. Only a gateway whose folder of keys lies
 // beside it takes orders for faults.
-#define DEV_MARK               "dev-cluster"
+#define DEV_MARK                "dev-cluster"
 
-#define DEV_MACHINE_FOLDER     "/run/troupe-dev"
-#define DEV_MACHINE_NO_CGROUPS DEV_MACHINE_FOLDER "/no-cgroups" // none is delegated to the user
-#define DEV_MACHINE_ORDERS     DEV_MACHINE_FOLDER "/orders"     // a FIFO; see site.h
-#define DEV_MACHINE_LABEL      "troupe.io/dev-machine"          // of its Node
+#define DEV_MACHINE_FOLDER      "/run/troupe-dev"
+#define DEV_MACHINE_NO_CGROUPS  DEV_MACHINE_FOLDER "/no-cgroups" // none is delegated to the user
+#define DEV_MACHINE_ORDERS      DEV_MACHINE_FOLDER "/orders"     // a FIFO; see site.h
+#define DEV_MACHINE_LABEL       "troupe.io/dev-machine"          // of its Node
+
+// Pods reach the ports of `troupe dev --local-port` there. Each machine has the address itself.
+#define DEV_MACHINE_COMPUTER    "host.troupe.internal"
+#define DEV_MACHINE_COMPUTER_IP "198.18.0.1"
 
 // The folders of the computer that a machine has read-only. NULL ends the list.
 extern const char *const dev_machine_system_folders[];

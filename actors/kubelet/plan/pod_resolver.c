@@ -2,6 +2,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
+#include "runtime/linux/dev_machine.h"
 
 // glibc reads no more than three servers; the others are Kubernetes' limits.
 enum { SERVERS_MAX = 3, SEARCHES_MAX = 32, NDOTS = 5 };
@@ -234,6 +235,8 @@ const char *pod_hosts_text(const pod_scene_t *s, arena_t *arena) {
                      "fe00::2\tip6-allrouters\n");
         add_own_address(&t, s, s->pod_ip);
         add_own_address(&t, s, s->second_pod_ip);
+        if (s->is_on_dev_machine)
+            text_add(&t, DEV_MACHINE_COMPUTER_IP "\t" DEV_MACHINE_COMPUTER "\n");
     }
     add_aliases(&t, s->pod->spec);
     return text_str(&t);

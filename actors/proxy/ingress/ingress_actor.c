@@ -448,6 +448,7 @@ static bool follow_wanted(actor_t *me, ingress_t *self) {
 static void settle(actor_t *me) {
     ingress_t *self = actor_state(me);
     if (!network_follow_is_known(self->settings)) return;
+    actor_set_ready(me, true); // a problem of HAProxy is a finding
     if (!network_follow_held(&self->held, self->settings).has_ingress) {
         gateway_api_follow_stop(&self->gateways, me);
         return remove_haproxy(me, self);

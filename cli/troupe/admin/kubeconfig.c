@@ -10,18 +10,24 @@ static void add_data(text_t *out, const char *key, const char *pem) {
     free(encoded);
 }
 
+static void add_context(text_t *out, const char *name, const char *cluster, const char *user) {
+    text_addf(out, "- name: %s\n  context:\n    cluster: %s\n    user: %s\n", name, cluster, user);
+}
+
 void kubeconfig_print(text_t *out, const kubeconfig_t *c) {
-    text_add(out, "apiVersion: v1\nkind: Config\nclusters:\n- name: troupe\n  cluster:\n");
+    const char *name = c->name ? c->name : "troupe", *user = c->name ? c->name : c->user;
+    text_addf(out, "apiVersion: v1\nkind: Config\nclusters:\n- name: %s\n  cluster:\n", name);
     text_addf(out, "    server: %s\n", c->server);
     if (c->server_name) text_addf(out, "    tls-server-name: %s\n", c->server_name);
     add_data(out, "certificate-authority-data", c->ca);
     if (!c->user) return;
-    text_addf(out, "users:\n- name: %s\n  user:\n", c->user);
+    text_addf(out, "users:\n- name: %s\n  user:\n", user);
     add_data(out, "client-certificate-data", c->cert);
     add_data(out, "client-key-data", c->key);
-    text_addf(out, "contexts:\n- name: troupe\n  context:\n    cluster: troupe\n    user: %s\n",
-              c->user);
-    text_add(out, "current-context: troupe\n");
+    text_add(out, "contexts:\n");
+    add_context(out, name, name, user);
+    if (c->name) add_context(out, "troupe", name, user);
+    text_addf(out, "current-context: %s\n", name);
 }
 
 err_t kubeconfig_issue(text_t *out, const char *pki, const kubeconfig_t *config, const char *group,

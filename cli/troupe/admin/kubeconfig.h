@@ -9,6 +9,9 @@ typedef struct {
     const char *ca;          // PEM
     const char *user;        // NULL: the file names the cluster only
     const char *cert, *key;  // PEM, of the user
+    // The name of the cluster, the user and the context; NULL: the usual ones. The context "troupe"
+    // is always there.
+    const char *name;
 } kubeconfig_t;
 
 void kubeconfig_print(text_t *out, const kubeconfig_t *config);

@@ -3,6 +3,7 @@
 #include "cli/troupe/dev/dev_containers.h"
 #include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/dev/dev_names.h"
+#include "cli/troupe/dev/dev_record.h"
 #include "cli/troupe/dev/dev_rehearsal.h"
 #include "cli/troupe/dev/dev_session.h"
 #include "cli/troupe/dev/dev_state.h"
@@ -10,12 +11,14 @@
 #include "cli/troupe/rootless/site_cgroup.h"
 #include "cli/troupe/rootless/site_commands.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/linux/dev_machine.h"
 
 typedef struct {
     dev_options_t cluster;
     const char *from, *identity, *name;
+    words_t mounts, local_ports;
     dev_rehearsal_t rehearsal;
-    bool has_ui, help;
+    bool has_ui, is_plain, help;
     words_t words, command;
     int exit_code;
     arena_t arena;
@@ -30,7 +33,11 @@ static const option_t options[] = {
     OPTION("nodes", OPTION_COUNT, cluster.shape.nodes, "N",
            "with --containers the masters are among them [3]"),
     OPTION("name", OPTION_STRING, name, "NAME",
-           "run in the background; for a verb, that cluster [$TROUPE_SOCKET]"),
+           "run in the background, and keep its data; for a verb, that cluster [$TROUPE_SOCKET]"),
+    OPTION("mount", OPTION_STRINGS, mounts, "DIR",
+           "the nodes have this folder, and can write to it"),
+    OPTION("local-port", OPTION_STRINGS, local_ports, "PORT",
+           "nodes reach this port of localhost; pods as " DEV_MACHINE_COMPUTER),
     OPTION("controllers", OPTION_FLAG, cluster.shape.has_controllers, NULL,
            "=false: only the API, without nodes [true; for assets false]"),
     OPTION("from", OPTION_STRING, from, "FILE",
@@ -38,6 +45,8 @@ static const option_t options[] = {
     OPTION("identity", OPTION_STRING, identity, "FILE", "the private key for an encrypted backup"),
     OPTION("port", OPTION_COUNT, cluster.port, "PORT", "of the API on 127.0.0.1 [a free one]"),
     OPTION("ui", OPTION_FLAG, has_ui, NULL, "also serve the live page of `troupectl ui`"),
+    OPTION("plain", OPTION_FLAG, is_plain, NULL,
+           "for env: print NAME=VALUE, as GITHUB_ENV takes it"),
     OPTION("verbose", OPTION_FLAG, cluster.logs_to_stderr, NULL, "print the cluster's log"),
     {"help", 'h', OPTION_FLAG, offsetof(dev_flags_t, help), NULL, "this text"},
     {NULL},
@@ -53,11 +62,12 @@ static err_t print_help(void) {
         "it runs until Ctrl-C.\n\n"
         "list                     shows the named clusters\n"
         "env NAME                 prints the variables that reach one\n"
+        "stop NAME                shuts one down, and keeps its data\n"
+        "start NAME               starts it again, also after a reboot\n"
         "delete NAME              ends one, and deletes its data\n"
         "load FILE                gives the images of an archive to all nodes; - is standard "
         "input\n"
-        "ports                    shows where Ingresses, load balancers and node ports are "
-        "reached\n"
+        "ports                    shows where Ingresses, Services and host ports are reached\n"
         "shell NODE [-- COMMAND]  runs a shell or a command on a node with containers\n"
         "reset                    puts back the objects of the start, with simulated nodes\n"
         "save FILE                writes the objects into FILE\n"
@@ -71,13 +81,15 @@ static err_t print_help(void) {
 static err_t start(dev_cluster_t *c, const dev_flags_t *f, why_t *why) {
     err_t err = dev_cluster_start(c, &f->cluster, why);
     if (!err) err = dev_cluster_await(c, &f->cluster.shape, why);
-    if (!err && f->cluster.shape.has_containers) return dev_containers_complete(c, why);
+    if (!err && f->cluster.is_kept) err = dev_record_write(c, &f->cluster, why);
+    if (!err && f->cluster.shape.has_containers)
+        return f->cluster.folder ? ERR_OK : dev_containers_complete(c, why);
     const state_keys_t keys = {.at = f->rehearsal.keys.at, .len = f->rehearsal.keys.len};
     if (!err && f->from)
         err = f->rehearsal.is_real ? dev_state_put(c->folder, keys, why)
                                    : dev_state_restore(c->folder, f->from, why);
     if (!err && f->from) err = dev_cluster_await(c, &f->cluster.shape, why);
-    if (err) return err;
+    if (err || (f->cluster.folder && !f->from)) return err;
     return dev_state_save(c->folder, arena_printf(&c->arena, "%s/" DEV_FIRST_STATE, c->folder),
                           why);
 }
@@ -94,9 +106,43 @@ static err_t read_backup(dev_flags_t *f, why_t *why) {
     return ERR_OK;
 }
 
+static err_t read_access(dev_flags_t *f, const words_t *mounts, const words_t *ports, why_t *why) {
+    err_t err = ERR_OK;
+    if ((mounts->len || ports->len) && !f->cluster.shape.has_containers)
+        return why_set(why, ERR_USAGE, "--mount and --local-port need --containers");
+    for (size_t i = 0; !err && i < mounts->len; i++)
+        err = site_access_add_folder(&f->cluster.access, &f->arena, mounts->at[i], why);
+    for (size_t i = 0; !err && i < ports->len; i++)
+        err = site_access_add_port(&f->cluster.access, ports->at[i], why);
+    return err;
+}
+
+// The command that has made a named cluster also starts it again. A cluster of a real backup has
+// that cluster's Secrets, so it is not kept.
+static err_t find_kept(dev_flags_t *f, why_t *why) {
+    dev_options_t *o = &f->cluster;
+    CLEANUP(dev_record_done) dev_record_t was = {0};
+    o->name = f->name;
+    o->is_kept = !f->rehearsal.is_real && dev_folder_fits_on_disk(&f->arena);
+    err_t err = dev_names_find_kept(&f->arena, f->name, &o->folder, why);
+    if (!err && o->folder) err = dev_record_read(&f->arena, o->folder, &was, why);
+    if (err || !o->folder) return err;
+    o->former_port = was.port;
+    o->is_kept = true;
+    if (!f->rehearsal.is_real && was.shape.masters == o->shape.masters &&
+        was.shape.nodes == o->shape.nodes && was.shape.has_containers == o->shape.has_containers &&
+        was.shape.has_controllers == o->shape.has_controllers)
+        return ERR_OK;
+    return why_set(why, ERR_EXISTS,
+                   "the cluster %s exists with other options; run `troupe dev start %s`, or "
+                   "`troupe dev delete %s`",
+                   f->name, f->name, f->name);
+}
+
 static err_t complete_flags(dev_flags_t *f, why_t *why) {
     if (f->cluster.port > UINT16_MAX)
         return why_set(why, ERR_USAGE, "--port must be at most 65535");
+    if (f->is_plain) return why_set(why, ERR_USAGE, "--plain is for `troupe dev env`");
     if (f->from && f->cluster.shape.has_containers)
         return why_set(why, ERR_USAGE, "--from needs simulated nodes: a state has no volumes");
     if (f->name && (f->command.len || f->has_ui || f->cluster.logs_to_stderr))
@@ -104,6 +150,8 @@ static err_t complete_flags(dev_flags_t *f, why_t *why) {
                        "--name runs in the background, without a command, --ui or --verbose");
     err_t err = f->from ? read_backup(f, why) : ERR_OK;
     if (!err) err = dev_shape_complete(&f->cluster.shape, why);
+    if (!err) err = read_access(f, &f->mounts, &f->local_ports, why);
+    if (!err && f->name) err = find_kept(f, why);
     f->cluster.apiserver_lines = dev_shape_apiserver_lines(&f->cluster.shape);
     return err;
 }
@@ -133,8 +181,29 @@ static err_t run_list(dev_flags_t *f, const char *folder, const char *word, why_
 
 static err_t run_env(dev_flags_t *f, const char *folder, const char *name, why_t *why) {
     const err_t err = dev_names_find(&f->arena, name, &folder, why);
-    if (!err) dev_session_set_variables(folder, true);
+    if (!err) dev_session_set_variables(folder, f->is_plain ? DEV_PRINT_PLAIN : DEV_PRINT_EXPORTS);
     return err;
+}
+
+static err_t run_stop(dev_flags_t *f, const char *folder, const char *name, why_t *why) {
+    return dev_names_stop(name, why);
+}
+
+static err_t run_start(dev_flags_t *f, const char *folder, const char *name, why_t *why) {
+    CLEANUP(dev_record_done) dev_record_t was = {0};
+    err_t err = dev_names_find_kept(&f->arena, name, &folder, why);
+    if (!err && !folder)
+        return why_set(why, ERR_NOT_FOUND, "no cluster %s is kept; see `troupe dev list`", name);
+    if (!err && !dev_names_find(&f->arena, name, &(const char *){NULL}, why))
+        return run_env(f, NULL, name, why);
+    if (!err) err = dev_record_read(&f->arena, folder, &was, why);
+    if (err) return err;
+    f->name = name;
+    f->cluster.shape = was.shape;
+    err = read_access(f, &was.mounts, &was.local_ports, why);
+    if (err)
+        return why_wrap(why, err, "for other options, type `troupe dev --name %s …` again", name);
+    return run_cluster(f, why);
 }
 
 static err_t run_delete(dev_flags_t *f, const char *folder, const char *name, why_t *why) {
@@ -187,7 +256,9 @@ typedef struct {
 
 static const dev_verb_t verbs[] = {
     {"list", NULL, NEEDS_NO_CLUSTER, "help", run_list},
-    {"env", "NAME", NEEDS_NO_CLUSTER, "help", run_env},
+    {"env", "NAME", NEEDS_NO_CLUSTER, "plain help", run_env},
+    {"stop", "NAME", NEEDS_NO_CLUSTER, "help", run_stop},
+    {"start", "NAME", NEEDS_NO_CLUSTER, "help", run_start},
     {"delete", "NAME", NEEDS_NO_CLUSTER, "help", run_delete},
     {"load", "FILE", NEEDS_CONTAINERS, "name help", run_load},
     {"ports", NULL, NEEDS_CONTAINERS, "name help", run_ports},
@@ -240,6 +311,8 @@ err_t cmd_dev(int argc, char **argv, why_t *why) {
         err = run_cluster(&f, why);
     dev_rehearsal_done(&f.rehearsal);
     vec_done(&f.words);
+    vec_done(&f.mounts);
+    vec_done(&f.local_ports);
     vec_done(&f.command);
     arena_done(&f.arena);
     if (!err && f.exit_code) exit(f.exit_code);

@@ -55,18 +55,18 @@ static err_t open_signals(dev_cluster_t *c, why_t *why) {
 
 // The parent keeps the socket open. So no other program can take the port, and connections wait
 // while a master restarts.
-static err_t open_listener(dev_cluster_t *c, const dev_options_t *o, int *ret_fd, why_t *why) {
+static err_t open_listener(dev_cluster_t *c, const dev_options_t *o, int64_t port, int *ret_fd,
+                           why_t *why) {
     const char *address = o->address ? o->address : "127.0.0.1";
     const int yes = 1;
     struct sockaddr_storage at;
-    socklen_t len = ip_to_sockaddr(ip_parse(address), (uint16_t)o->port, &at);
+    socklen_t len = ip_to_sockaddr(ip_parse(address), (uint16_t)port, &at);
     CLEANUP(close_fdp) int fd = socket(at.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) ||
         bind(fd, (struct sockaddr *)&at, len) || listen(fd, SOMAXCONN) ||
         getsockname(fd, (struct sockaddr *)&at, &len) ||
         (*ret_fd = fcntl(fd, F_DUPFD, LISTENER_FD_MIN)) < 0)
-        return why_errno(why, errno, "listen on %s",
-                         ip_with_port(&c->arena, address, (int)o->port));
+        return why_errno(why, errno, "listen on %s", ip_with_port(&c->arena, address, (int)port));
     c->port = ip_port_of_sockaddr(&at);
     c->server = arena_printf(&c->arena, "https://%s", ip_with_port(&c->arena, address, c->port));
     return ERR_OK;
@@ -95,8 +95,12 @@ static err_t write_configuration(dev_cluster_t *c, const dev_options_t *o, int l
     return err;
 }
 
-static err_t write_kubeconfig(dev_cluster_t *c, const char *pki, why_t *why) {
-    const kubeconfig_t config = {.server = c->server, .user = "admin"};
+static err_t write_kubeconfig(dev_cluster_t *c, const dev_options_t *o, const char *pki,
+                              why_t *why) {
+    const kubeconfig_t config = {.server = c->server,
+                                 .user = "admin",
+                                 .name = o->name ? arena_printf(&c->arena, "troupe-%s", o->name)
+                                                 : NULL};
     return kubeconfig_save(path_of(c, DEV_KUBECONFIG), pki, &config, "system:masters", why);
 }
 
@@ -104,11 +108,11 @@ static err_t write_kubeconfig(dev_cluster_t *c, const char *pki, why_t *why) {
 static err_t write_keys(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
     text_t key = {.arena = &c->arena};
     pki_ca_t *ca = NULL;
-    err_t err = pki_open_or_create(path_of(c, "pki"), &ca, why);
+    err_t err = (o->folder ? pki_open : pki_open_or_create)(path_of(c, "pki"), &ca, why);
     pki_close(&ca);
     if (!err && o->signing_key) err = fs_read(o->signing_key, KEY_MAX_BYTES, &key, why);
     if (!err && o->signing_key) err = write_file(c, "pki/sa.key", text_str(&key), why);
-    return err ? err : write_kubeconfig(c, path_of(c, "pki"), why);
+    return err ? err : write_kubeconfig(c, o, path_of(c, "pki"), why);
 }
 
 // ---- the parent ---------------------------------------------------------------------------------
@@ -146,9 +150,10 @@ static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, int st
     const char *log = o->logs_to_stderr ? NULL : path_of(c, DEV_LOG);
     why_t why;
     detach(log);
-    const err_t err = o->shape.has_containers ? dev_containers_run(c, &o->shape, status_fd, &why)
+    const err_t err = o->shape.has_containers ? dev_containers_run(c, o, status_fd, &why)
                                               : run_processes(c, o, log, status_fd, &why);
     if (err) child_status_send(status_fd, "failed", why.text);
+    if (err && log) log_error("dev", "%s", why.text);
     dev_folder_remove(c->folder);
     _exit(err_exit_code(err));
 }
@@ -187,7 +192,17 @@ static err_t start_machines(dev_cluster_t *c, const dev_options_t *o, why_t *why
     err_t err = start_parent(c, o, why);
     if (!err) err = await_processes(c, why);
     if (err) return err;
-    return write_kubeconfig(c, site_machine_path(&c->arena, c->folder, 0, "lib/troupe/pki"), why);
+    return write_kubeconfig(c, o, site_machine_path(&c->arena, c->folder, 0, "lib/troupe/pki"),
+                            why);
+}
+
+static err_t open_folder(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
+    const dev_folder_use_t use = {.has_containers = o->shape.has_containers,
+                                  .is_named = o->is_kept};
+    if (!o->folder) return dev_folder_make(&c->arena, use, &c->folder, &c->lock_fd, why);
+    const err_t err = dev_folder_open(o->folder, &c->lock_fd, why);
+    if (!err) c->folder = o->folder;
+    return err;
 }
 
 err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
@@ -197,8 +212,10 @@ err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
     err_t err = open_signals(c, why);
     c->cgroup = o->cgroup;
     if (!err && has_containers) err = dev_containers_prepare(c, why);
-    if (!err) err = open_listener(c, o, &listener_fd, why);
-    if (!err) err = dev_folder_make(&c->arena, has_containers, &c->folder, &c->lock_fd, why);
+    if (!err) err = open_folder(c, o, why);
+    if (!err &&
+        (o->port || !o->former_port || open_listener(c, o, o->former_port, &listener_fd, why)))
+        err = open_listener(c, o, o->port, &listener_fd, why);
     if (err) return err;
     c->socket = path_of(c, "troupe.sock");
     if (has_containers) {
@@ -274,11 +291,20 @@ static void remove_folder(dev_cluster_t *c) {
     dev_folder_remove(c->folder);
 }
 
+// The machines of a kept cluster take their time to shut down. A further signal ends that.
+static void await_parent(dev_cluster_t *c) {
+    struct pollfd fds[] = {{c->parent_fd, POLLIN, 0}, {c->signal_fd, POLLIN, 0}};
+    struct signalfd_siginfo info;
+    while (read(c->signal_fd, &info, sizeof info) > 0) continue;
+    if (poll(fds, LENGTH_OF(fds), -1) > 0) pidfd_send_signal(c->parent_fd, SIGTERM, NULL, 0);
+}
+
 void dev_cluster_stop(dev_cluster_t *c) {
     siginfo_t info;
     if (c->parent_fd >= 0) {
         pidfd_send_signal(c->parent_fd, SIGTERM, NULL, 0);
         pidfd_send_signal(c->parent_fd, SIGCONT, NULL, 0);
+        await_parent(c);
         waitid(P_PIDFD, (id_t)c->parent_fd, &info, WEXITED);
     }
     if (c->folder) remove_folder(c);

@@ -3,14 +3,21 @@
 //     this process ──fork──► parent (parent.h) ──► masters, nodes
 //
 // With containers, a site (site.h) is in the place of the parent.
-// Each of the two removes the folder when the other one is killed.
+// Each of the two removes the folder when the other one is killed, unless it is kept
+// (dev_folder.h).
 #pragma once
 #include "cli/troupe/dev/dev_topology.h"
+#include "cli/troupe/rootless/site_access.h"
 
 typedef struct {
     dev_shape_t shape;
     const char *address; // of the HTTPS API; NULL: 127.0.0.1
     int64_t port;        // 0: any that is free
+    int64_t former_port; // tried first if `port` is 0
+    const char *name;    // NULL: it has none
+    bool is_kept;        // its folder will be
+    const char *folder;  // a kept one, to start again; NULL: a new one
+    site_access_t access;
     // Lines for the component files of these roles; NULL: none.
     const char *apiserver_lines, *gateway_lines, *disk_lines;
     const char *store_dir;   // an existing folder for the first master's data; NULL: its own
@@ -38,4 +45,4 @@ typedef struct {
 err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *options, why_t *why) MUST_USE;
 // Waits until the API answers, all nodes take pods, and pods can be made in the default namespace.
 err_t dev_cluster_await(dev_cluster_t *c, const dev_shape_t *shape, why_t *why) MUST_USE;
-void dev_cluster_stop(dev_cluster_t *c); // ends all processes and removes the folder
+void dev_cluster_stop(dev_cluster_t *c); // ends all processes; see dev_folder_remove

@@ -30,14 +30,17 @@ static const char *registries_file(arena_t *arena) {
     return arena_printf(arena, "%s/troupe/registries.yaml", config);
 }
 
-err_t dev_containers_run(dev_cluster_t *c, const dev_shape_t *shape, int status_fd, why_t *why) {
+err_t dev_containers_run(dev_cluster_t *c, const dev_options_t *o, int status_fd, why_t *why) {
     const site_options_t site = {.folder = c->folder,
                                  .cache = dev_folder_cache(&c->arena),
                                  .registries = registries_file(&c->arena),
                                  .cgroup = c->cgroup,
                                  .program = dev_own_program(&c->arena),
-                                 .machines = (size_t)shape->nodes,
-                                 .masters = (size_t)shape->masters,
+                                 .access = &o->access,
+                                 .machines = (size_t)o->shape.nodes,
+                                 .masters = (size_t)o->shape.masters,
+                                 .has_run = o->folder,
+                                 .is_kept = dev_folder_is_kept,
                                  .api_port = c->port,
                                  .status_fd = status_fd};
     return site_run(&site, why);

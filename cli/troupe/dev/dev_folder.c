@@ -14,9 +14,12 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#define PREFIX "troupe-dev-"
+#define PREFIX       "troupe-dev-"
+#define NAMED_PREFIX "named-dev-"
+#define DISPOSABLE   "disposable"
 
 enum {
+    LEFTOVER_WAIT_MS = 5000,
     MEMORY_FREE_MIN_BYTES = 1 << 30, // in a container /dev/shm usually has 64 MiB
     BASE_LEN_MAX = 60,               // the path of a socket has at most 107 bytes
 };
@@ -38,10 +41,15 @@ const char *dev_folder_cache(arena_t *arena) {
     return *home == '/' ? arena_printf(arena, "%s/.cache/troupe", home) : NULL;
 }
 
+bool dev_folder_fits_on_disk(arena_t *arena) {
+    const char *cache = dev_folder_cache(arena);
+    return cache && strlen(cache) <= BASE_LEN_MAX;
+}
+
 // Hard links to the cached layers need the same file system.
 static err_t choose_disk(arena_t *arena, const char **ret_base, why_t *why) {
     *ret_base = dev_folder_cache(arena);
-    if (!*ret_base || strlen(*ret_base) > BASE_LEN_MAX)
+    if (!dev_folder_fits_on_disk(arena))
         return why_set(why, ERR_INVALID,
                        "set XDG_CACHE_HOME to a folder whose path has at most %zu bytes",
                        BASE_LEN_MAX - strlen("/troupe"));
@@ -58,8 +66,27 @@ bool dev_folder_has_containers(const char *path) {
     return !fs_is_missing(machines);
 }
 
+bool dev_folder_is_kept(const char *path) {
+    CLEANUP(free_charp) char *real = realpath(path, NULL);
+    CLEANUP(free_charp) char *mark = str_printf("%s/" DISPOSABLE, path);
+    return real && has_prefix(strrchr(real, '/') + 1, NAMED_PREFIX) && access(mark, F_OK);
+}
+
+void dev_folder_keep(const char *path) {
+    CLEANUP(free_charp) char *mark = str_printf("%s/" DISPOSABLE, path);
+    (void)unlink(mark);
+    fs_sync_parent(mark);
+    fs_sync_parent(path);
+}
+
+err_t dev_folder_give_up(const char *path, why_t *why) {
+    CLEANUP(free_charp) char *mark = str_printf("%s/" DISPOSABLE, path);
+    return fs_write(mark, "", 0, why);
+}
+
 // The mark stays until the files of other ids are gone, so a later start can try again.
 void dev_folder_remove(const char *path) {
+    if (dev_folder_is_kept(path)) return;
     CLEANUP(free_charp) char *machines = str_printf("%s/" SITE_MACHINES, path);
     if (dev_folder_has_containers(path)) user_namespace_remove(machines);
     if (!dev_folder_has_containers(path)) (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL);
@@ -78,23 +105,30 @@ void dev_folder_remove_if_abandoned(const char *path) {
 static void remove_abandoned(arena_t *arena, const char *base) {
     DIR *dir = opendir(base);
     for (const struct dirent *f; dir && (f = readdir(dir));)
-        if (has_prefix(f->d_name, PREFIX))
+        if (has_prefix(f->d_name, PREFIX) || has_prefix(f->d_name, NAMED_PREFIX))
             dev_folder_remove_if_abandoned(arena_printf(arena, "%s/%s", base, f->d_name));
     if (dir) closedir(dir);
 }
 
-err_t dev_folder_make(arena_t *arena, bool has_containers, const char **ret_path, int *ret_lock_fd,
+err_t dev_folder_open(const char *path, int *ret_lock_fd, why_t *why) {
+    CLEANUP(free_charp) char *lock = str_printf("%s/troupe.lock", path);
+    return lock_take(lock, LEFTOVER_WAIT_MS, ret_lock_fd, why);
+}
+
+err_t dev_folder_make(arena_t *arena, dev_folder_use_t use, const char **ret_path, int *ret_lock_fd,
                       why_t *why) {
+    const bool needs_disk = use.has_containers || use.is_named;
     const char *base = choose_base(arena);
-    if (has_containers && choose_disk(arena, &base, why)) return ERR_INVALID;
+    if (needs_disk && choose_disk(arena, &base, why)) return ERR_INVALID;
     remove_abandoned(arena, base);
-    char *path = arena_printf(arena, "%s/" PREFIX "XXXXXX", base);
+    char *path = arena_printf(arena, "%s/%sXXXXXX", base, use.is_named ? NAMED_PREFIX : PREFIX);
     if (!mkdtemp(path))
         return why_errno(why, errno, "make a folder in %s (%s names another place)", base,
-                         has_containers ? "XDG_CACHE_HOME" : "TMPDIR");
-    err_t err = lock_take(arena_printf(arena, "%s/troupe.lock", path), 0, ret_lock_fd, why);
+                         needs_disk ? "XDG_CACHE_HOME" : "TMPDIR");
+    err_t err = use.is_named ? dev_folder_give_up(path, why) : ERR_OK;
+    if (!err) err = dev_folder_open(path, ret_lock_fd, why);
     if (!err) err = fs_write(arena_printf(arena, "%s/" DEV_MARK, path), "", 0, why);
-    if (err) dev_folder_remove(path);
+    if (err) (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL);
     if (!err) *ret_path = path;
     return err;
 }

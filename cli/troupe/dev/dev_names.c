@@ -16,7 +16,7 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-enum { NAME_MAX_BYTES = 20, LEFTOVER_WAIT_MS = 5000, DELETE_WAIT_MS = 300 * 1000, POLL_MS = 5 };
+enum { NAME_MAX_BYTES = 20, LEFTOVER_WAIT_MS = 5000, END_WAIT_MS = 300 * 1000, POLL_MS = 5 };
 
 static err_t link_of(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
     const char *cache = dev_folder_cache(arena);
@@ -36,9 +36,10 @@ static pid_t keeper_of(const char *link) {
     return lock_holder(lock, &pid, NULL) ? 0 : pid;
 }
 
-// A reboot or a kill of all its processes leaves a cluster's files.
+// A reboot or a kill of all its processes leaves the files also of a cluster that is not kept.
 static void remove_leftovers(const char *link) {
     CLEANUP(free_charp) char *folder = realpath(link, NULL);
+    if (dev_folder_is_kept(link)) return;
     if (folder) dev_folder_remove_if_abandoned(folder);
     (void)unlink(link);
 }
@@ -77,16 +78,19 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
     err =
         lock_take(arena_printf(arena, "%s.lock", link), LEFTOVER_WAIT_MS, &ret_name->lock_fd, why);
     if (err == ERR_EXISTS)
-        return why_set(why, err, "the cluster %s runs already; `troupe dev delete %s` ends it",
-                       name, name);
+        return why_set(why, err, "the cluster %s runs already; `troupe dev stop %s` ends it", name,
+                       name);
     if (!err) remove_leftovers(ret_name->link = link);
     return err;
 }
 
 err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) {
     CLEANUP(close_fdp) int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
-    if (symlink(folder, name->link)) return why_errno(why, errno, "%s", name->link);
-    dev_session_set_variables(name->link, true);
+    if (!dev_folder_is_kept(folder) && symlink(folder, name->link))
+        return why_errno(why, errno, "%s", name->link);
+    fs_sync_parent(name->link);
+    dev_folder_keep(folder);
+    dev_session_set_variables(name->link, DEV_PRINT_EXPORTS);
     prctl(PR_SET_PDEATHSIG, 0);
     for (int fd = 0; fd <= STDERR_FILENO; fd++) dup2(null_fd, fd);
     (void)!chdir("/");
@@ -94,7 +98,7 @@ err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) {
 }
 
 void dev_name_done(dev_name_t *name) {
-    if (name->link) (void)unlink(name->link);
+    if (name->link && !dev_folder_is_kept(name->link)) (void)unlink(name->link);
     close_fdp(&name->lock_fd);
 }
 
@@ -105,24 +109,37 @@ static err_t not_found(const char *name, why_t *why) {
 
 err_t dev_names_find(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
     const err_t err = link_of(arena, name, ret_link, why);
-    return err || (keeper_of(*ret_link) && dev_folder_is(*ret_link)) ? err : not_found(name, why);
+    if (err || (keeper_of(*ret_link) && dev_folder_is(*ret_link))) return err;
+    if (!dev_folder_is_kept(*ret_link)) return not_found(name, why);
+    return why_set(why, ERR_NOT_FOUND, "the cluster %s is stopped; run `troupe dev start %s`", name,
+                   name);
+}
+
+err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_folder, why_t *why) {
+    const char *link = "";
+    const err_t err = link_of(arena, name, &link, why);
+    CLEANUP(free_charp)
+    char *folder = !err && dev_folder_is_kept(link) ? realpath(link, NULL) : NULL;
+    *ret_folder = arena_strdup(arena, folder);
+    return err;
 }
 
 err_t dev_names_list(why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *clusters = arena_printf(&arena, "%s/clusters", or_empty(dev_folder_cache(&arena)));
     VEC(const char *) cells = {0};
-    const char *const header[] = {"NAME", "NODES", "KUBECONFIG"};
+    const char *const header[] = {"NAME", "NODES", "KUBECONFIG", "STATE"};
     for (size_t i = 0; i < LENGTH_OF(header); i++) vec_push(&cells, header[i]);
     CLEANUP(globfree) glob_t locks = {0};
     if (!chdir(clusters)) (void)glob("*.lock", 0, NULL, &locks);
     for (size_t i = 0; i < locks.gl_pathc; i++) {
         const char *name =
             arena_strndup(&arena, locks.gl_pathv[i], strcspn(locks.gl_pathv[i], "."));
-        if (!keeper_of(name) || !dev_folder_is(name)) continue;
+        if (!(keeper_of(name) && dev_folder_is(name)) && !dev_folder_is_kept(name)) continue;
         vec_push(&cells, name);
         vec_push(&cells, dev_folder_has_containers(name) ? "containers" : "simulated");
         vec_push(&cells, arena_printf(&arena, "%s/%s/" DEV_KUBECONFIG, clusters, name));
+        vec_push(&cells, keeper_of(name) ? "running" : "stopped");
     }
     text_t out = {.arena = &arena};
     table_print_cells(cells.at, cells.len / LENGTH_OF(header), LENGTH_OF(header), NULL, &out);
@@ -131,20 +148,37 @@ err_t dev_names_list(why_t *why) {
     return ERR_OK;
 }
 
-err_t dev_names_delete(const char *name, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *link = "";
-    const err_t err = link_of(&arena, name, &link, why);
-    if (err) return err;
+static err_t end_keeper(const char *name, const char *link, why_t *why) {
     const pid_t pid = keeper_of(link);
-    if (!pid && fs_is_missing(link)) return not_found(name, why);
     CLEANUP(close_fdp) int keeper = pid ? pidfd_open(pid, 0) : -1;
     if (keeper_of(link) == pid) pidfd_send_signal(keeper, SIGTERM, NULL, 0);
-    const int64_t deadline_ms = clock_monotonic_ms() + DELETE_WAIT_MS;
+    const int64_t deadline_ms = clock_monotonic_ms() + END_WAIT_MS;
     while (keeper_of(link))
         if (!wait_until(deadline_ms, POLL_MS))
             return why_set(why, ERR_TIMEOUT, "process %d of the cluster %s does not end", pid,
                            name);
-    remove_leftovers(link);
     return ERR_OK;
+}
+
+err_t dev_names_stop(const char *name, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *link = "";
+    const err_t err = link_of(&arena, name, &link, why);
+    if (err || dev_folder_is_kept(link)) return err ? err : end_keeper(name, link, why);
+    if (!keeper_of(link)) return not_found(name, why);
+    return why_set(why, ERR_UNSUPPORTED,
+                   "the cluster %s is not kept on disk, or is still starting; `troupe dev delete "
+                   "%s` ends it",
+                   name, name);
+}
+
+err_t dev_names_delete(const char *name, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *link = "";
+    err_t err = link_of(&arena, name, &link, why);
+    if (!err && !keeper_of(link) && fs_is_missing(link)) return not_found(name, why);
+    if (!err && dev_folder_is_kept(link)) err = dev_folder_give_up(link, why);
+    if (!err) err = end_keeper(name, link, why);
+    if (!err) remove_leftovers(link);
+    return err;
 }

@@ -14,12 +14,16 @@ typedef struct {
 // Forks, and returns only in the child. The caller's process exits when the child has called
 // dev_name_publish, or with its exit code. Call it before this process has threads.
 err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_t *why) MUST_USE;
-// Links the name to the folder, prints the variables, and leaves the terminal.
+// Links the name to the folder and keeps that, prints the variables, and leaves the terminal.
 err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) MUST_USE;
 void dev_name_done(dev_name_t *name);
 
+// Sets *ret_folder to the kept folder of a cluster, or to NULL if there is none.
+err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_folder,
+                          why_t *why) MUST_USE;
 // Returns the link of a cluster that runs.
 err_t dev_names_find(arena_t *arena, const char *name, const char **ret_link, why_t *why) MUST_USE;
 err_t dev_names_list(why_t *why) MUST_USE;
-// Returns when the cluster and its files are gone.
+// These return when its processes have ended. The second also removes its files.
+err_t dev_names_stop(const char *name, why_t *why) MUST_USE;
 err_t dev_names_delete(const char *name, why_t *why) MUST_USE;

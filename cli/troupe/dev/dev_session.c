@@ -10,21 +10,22 @@
 #include <unistd.h>
 
 // ---- variables ----------------------------------------------------------------------------------
-static void print_export(const char *name) {
-    CLEANUP(text_done) text_t value = TEXT_HEAP;
-    shell_word_add(&value, or_empty(getenv(name)));
-    printf("export %s=%s\n", name, text_str(&value));
+static void set_variable(const char *name, const char *value, dev_print_t form) {
+    CLEANUP(text_done) text_t word = TEXT_HEAP;
+    setenv(name, value, 1);
+    shell_word_add(&word, value);
+    if (form == DEV_PRINT_EXPORTS) printf("export %s=%s\n", name, text_str(&word));
+    if (form == DEV_PRINT_PLAIN) printf("%s=%s\n", name, value);
 }
 
 // With TROUPE_CONFIG, troupectl would go to the cluster of that file.
-void dev_session_set_variables(const char *folder, bool prints) {
+void dev_session_set_variables(const char *folder, dev_print_t form) {
     CLEANUP(arena_done) arena_t arena = {0};
-    if (prints && getenv("TROUPE_CONFIG")) puts("unset TROUPE_CONFIG");
+    if (form && getenv("TROUPE_CONFIG"))
+        puts(form == DEV_PRINT_PLAIN ? "TROUPE_CONFIG=" : "unset TROUPE_CONFIG");
     unsetenv("TROUPE_CONFIG");
-    setenv("KUBECONFIG", arena_printf(&arena, "%s/" DEV_KUBECONFIG, folder), 1);
-    setenv("TROUPE_SOCKET", arena_printf(&arena, "%s/troupe.sock", folder), 1);
-    if (prints) print_export("KUBECONFIG");
-    if (prints) print_export("TROUPE_SOCKET");
+    set_variable("KUBECONFIG", arena_printf(&arena, "%s/" DEV_KUBECONFIG, folder), form);
+    set_variable("TROUPE_SOCKET", arena_printf(&arena, "%s/troupe.sock", folder), form);
     fflush(stdout);
 }
 
@@ -69,7 +70,7 @@ err_t dev_session_run(dev_cluster_t *c, const char *const *argv, bool has_ui, in
     // The command would miss a Ctrl-C that came before its start.
     if (poll(&(struct pollfd){c->signal_fd, POLLIN, 0}, 1, 0) > 0)
         return why_set(why, ERR_CANCELLED, "interrupted");
-    dev_session_set_variables(c->folder, !argv);
+    dev_session_set_variables(c->folder, argv ? DEV_PRINT_NOTHING : DEV_PRINT_EXPORTS);
     if (!argv) fprintf(stderr, "The cluster is ready. Ctrl-C ends it and deletes its data.\n");
     err_t err = has_ui ? start_ui(c, &ui, why) : ERR_OK;
     if (!err && argv) err = dev_program_start(&command, &(dev_launch_t){.argv = argv}, why);

@@ -7,5 +7,11 @@
 // that of the command, as a shell gives it, or 0. An error: the cluster or the page ended first.
 err_t dev_session_run(dev_cluster_t *c, const char *const *argv, bool has_ui, int *ret_exit_code,
                       why_t *why) MUST_USE;
-// Sets the variables that reach the cluster of this folder, and may print them for a shell.
-void dev_session_set_variables(const char *folder, bool prints);
+
+typedef enum {
+    DEV_PRINT_NOTHING,
+    DEV_PRINT_EXPORTS, // for a shell
+    DEV_PRINT_PLAIN,   // NAME=VALUE, for a file of variables
+} dev_print_t;
+// Sets the variables that reach the cluster of this folder, and may print them.
+void dev_session_set_variables(const char *folder, dev_print_t form);

@@ -175,7 +175,7 @@ static err_t explore(arena_t *arena, const explore_flags_t *f, explorer_options_
                                   .apiserver_lines = dev_shape_apiserver_lines(&f->shape)};
     err_t err = dev_cluster_start(&cluster, &wanted, why);
     if (!err) err = dev_cluster_await(&cluster, &f->shape, why);
-    if (!err) dev_session_set_variables(cluster.folder, false);
+    if (!err) dev_session_set_variables(cluster.folder, DEV_PRINT_NOTHING);
     if (!err) err = explore_connect(&o->scenario, why);
     if (!err) err = prepare(arena, f, &o->scenario, why);
     if (!err) err = explorer_run(o, ret_findings, why);

@@ -1,5 +1,6 @@
 #include "cli/troupe/rootless/machine_init.h"
 #include "cli/troupe/rootless/machine_root.h"
+#include "cli/troupe/rootless/port_relay.h"
 #include "cli/troupe/rootless/site_cgroup.h"
 #include "cli/troupe/rootless/site_layout.h"
 #include "cli/troupe/supervisor/shutdown.h"
@@ -55,15 +56,15 @@ static err_t mount_folders(arena_t *arena, size_t index, why_t *why) {
     const char *const binds[][2] = {{site_machine_path(arena, ".", index, "log"), "/var/log"},
                                     {site_machine_path(arena, ".", index, "lib"), "/var/lib"},
                                     {site_machine_path(arena, ".", index, "run"), RUN},
-                                    {SITE_IMAGES, SITE_DATA "/images"}};
+                                    {SITE_IMAGES, SITE_DATA "/images"},
+                                    {SITE_LOCAL, SITE_LOCAL_IN_MACHINE}};
     err_t err = mount_new("tmpfs", "/run", 0, "mode=755", why);
     for (size_t i = 0; !err && i < LENGTH_OF(binds); i++) {
         err = fs_make_dirs(binds[i][1], 0755, why);
         if (!err) err = mount_bind(binds[i][0], binds[i][1], why);
     }
-    if (!err) err = fs_make_dirs(DEV_MACHINE_FOLDER, 0755, why);
     if (!err) err = write_text(DEV_MACHINE_ORDERS, "", why);
-    return err ? err : mount_bind(SITE_ORDERS, DEV_MACHINE_ORDERS, why);
+    return err ? err : mount_bind(DEV_SWITCH_ORDERS, DEV_MACHINE_ORDERS, why);
 }
 
 // The OCI runtimes want a mount of cgroups also if they cannot use it.
@@ -83,8 +84,8 @@ static err_t mount_all(arena_t *arena, const machine_init_t *init, why_t *why) {
     if (chdir(init->folder) || mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL))
         return why_errno(why, errno, "prepare the mounts");
     CLEANUP(free_charp) char *resolver = realpath(RESOLV_CONF, NULL);
-    err_t err =
-        machine_root_enter(site_machine_path(arena, ".", init->index, "root"), init->shared, why);
+    err_t err = machine_root_enter(site_machine_path(arena, ".", init->index, "root"), init->shared,
+                                   init->access, why);
     if (!err) err = mount_folders(arena, init->index, why);
     if (!err) err = mount_resolver(arena, resolver ? resolver : RESOLV_CONF, why);
     if (!err) err = mount_kernel(init->has_cgroup, why);
@@ -102,6 +103,7 @@ static err_t raise_network(arena_t *arena, size_t index, why_t *why) {
     if (sethostname(name, strlen(name))) return why_errno(why, errno, "set the host name");
     err_t err = netlink_new(&nl, why);
     if (!err) err = netlink_attach_device(nl, "lo", "", why);
+    if (!err) err = netlink_add_local(nl, "lo:computer", "lo", DEV_MACHINE_COMPUTER_IP, why);
     if (!err) err = netlink_attach_device(nl, "eth0", "", why);
     if (!err) err = netlink_add_network(nl, "eth0", address, why);
     return err ? err : netlink_add_default_route(nl, ip_parse(SITE_GATEWAY), why);
@@ -135,6 +137,7 @@ _Noreturn void machine_init_run(const machine_init_t *init) {
     if (read(init->socket_fd, &go, 1) != 1) _exit(1);
     err_t err = mount_all(&arena, init, &why);
     if (!err) err = raise_network(&arena, init->index, &why);
+    if (!err) err = port_relay_start_on_machine(init->access, &why);
     if (!err) err = run(init->boot, "/var/log/boot.log", &why);
     if (!err) why = (why_t){0};
     if (write(init->socket_fd, &why, sizeof why) < 0) _exit(1);

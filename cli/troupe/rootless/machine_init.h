@@ -1,11 +1,12 @@
 // machine_init - is the first process of a machine of `troupe dev --containers`. It makes the
 // machine's mounts and network, starts Troupe, and reaps orphans. Its end is a power cut.
 #pragma once
-#include "runtime/base/why.h"
+#include "cli/troupe/rootless/site_access.h"
 
 typedef struct {
     const char *folder; // the cluster's folder
     const char *shared; // see machine_root_enter
+    const site_access_t *access;
     size_t index;
     const char *const *boot; // the command that starts Troupe in the background
     bool has_cgroup;

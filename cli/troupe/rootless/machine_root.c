@@ -100,7 +100,8 @@ static err_t make_own_folders(const char *root, why_t *why) {
     return err;
 }
 
-err_t machine_root_enter(const char *root, const char *shared, why_t *why) {
+err_t machine_root_enter(const char *root, const char *shared, const site_access_t *access,
+                         why_t *why) {
     CLEANUP(free_charp) char *old = str_printf("%s" OLD_ROOT, root);
     CLEANUP(free_charp) char *list = str_dup(shared);
     err_t err = fs_make_dirs(old, 0755, why);
@@ -110,6 +111,10 @@ err_t machine_root_enter(const char *root, const char *shared, why_t *why) {
     for (const char *const *folder = dev_machine_system_folders; !err && *folder; folder++)
         err = show_system(root, *folder, why);
     for (char *rest = list; !err && rest;) err = show_shared(root, strsep(&rest, ":"), why);
+    for (size_t i = 0; !err && i < access->folders_len; i++) {
+        CLEANUP(free_charp) char *target = str_printf("%s%s", root, access->folders[i]);
+        err = show_folder(access->folders[i], target, why);
+    }
     if (!err && syscall(SYS_pivot_root, root, old)) return why_errno(why, errno, "change the root");
     return err;
 }

@@ -6,7 +6,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 
-enum { CALL_MS = 2000, COLUMNS = 3 };
+enum { FIRST_CALL_MS = 500, CALL_MS = 5000, COLUMNS = 3 };
 
 typedef struct {
     int64_t number; // 0: no port of the computer is free
@@ -17,13 +17,18 @@ typedef struct {
 struct port_forwards {
     const char *folder, *host_address;
     client_t *client;
+    host_paths_t paths;
     int64_t revision;
-    map_t open; // the key of a port_wanted_t -> open_forward_t, owned
+    port_view_t view; // in `arena`; it has the objects of that revision
+    arena_t arena;
+    char *machines; // owned; the names of those that were up at the last plan
+    map_t open;     // the key of a port_wanted_t -> open_forward_t, owned
 };
 
-port_forwards_t *port_forwards_new(const char *folder, const char *host_address) {
+port_forwards_t *port_forwards_new(const char *folder, const char *host_address,
+                                   host_paths_t paths) {
     port_forwards_t *forwards = NEW(port_forwards_t);
-    *forwards = (port_forwards_t){.folder = folder, .host_address = host_address};
+    *forwards = (port_forwards_t){.folder = folder, .host_address = host_address, .paths = paths};
     return forwards;
 }
 
@@ -90,25 +95,52 @@ static err_t read_view(client_t *client, arena_t *arena, port_view_t *view) {
     err_t err = admin_list(client, arena, &node_kind, "", "", &view->nodes, NULL);
     if (!err) err = admin_list(client, arena, &service_kind, "", "", &view->services, NULL);
     if (!err) err = admin_list(client, arena, &endpointslice_kind, "", "", &view->slices, NULL);
+    if (!err) err = admin_list(client, arena, &pod_kind, "", "", &view->pods, NULL);
     return err ? err : admin_list(client, arena, &ingress_kind, "", "", &view->ingresses, NULL);
+}
+
+// Returns true if it has read new objects. The first call is short: it also delays a failover.
+static bool refresh_view(port_forwards_t *self, arena_t *scratch, const char *socket) {
+    const client_options_t to = {.socket = socket, .timeout_ms = FIRST_CALL_MS};
+    const Api__CurrentRevision ask = API__CURRENT_REVISION__INIT;
+    Api__CurrentRevisionReply *current;
+    why_t why;
+    if (!self->client && client_new(&to, &self->client, &why)) return false;
+    client_set_timeout(self->client, FIRST_CALL_MS);
+    if (admin_ask(self->client, scratch, &ask.base, &api__current_revision_reply__descriptor,
+                  (void **)&current, &why)) {
+        client_destroy(&self->client); // a master may have come that it has no link to
+        return false;
+    }
+    arena_t arena = {0};
+    port_view_t view;
+    client_set_timeout(self->client, CALL_MS);
+    if (current->revision == self->revision || read_view(self->client, &arena, &view)) {
+        arena_done(&arena);
+        return false;
+    }
+    arena_done(&self->arena);
+    self->arena = arena;
+    self->view = view;
+    self->revision = current->revision;
+    host_paths_warn(&self->paths, self->client, view.pods);
+    return true;
 }
 
 void port_forwards_update(port_forwards_t *self) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const client_options_t to = {.socket = arena_printf(&arena, "%s/troupe.sock", self->folder),
-                                 .timeout_ms = CALL_MS};
-    const Api__CurrentRevision ask = API__CURRENT_REVISION__INIT;
-    Api__CurrentRevisionReply *current;
-    port_view_t view;
-    why_t why;
-    if (!self->client && client_new(&to, &self->client, &why)) return;
-    if (admin_ask(self->client, &arena, &ask.base, &api__current_revision_reply__descriptor,
-                  (void **)&current, &why)) {
-        client_destroy(&self->client); // a master may have come that it has no link to
+    const char *socket = arena_printf(&arena, "%s/troupe.sock", self->folder);
+    const dev_switch_t machines = dev_switch_read(&arena, socket);
+    text_t up = {.arena = &arena};
+    for (size_t i = 0; i < machines.len; i++)
+        if (machines.at[i].is_up) text_addf(&up, "%s ", machines.at[i].name);
+    if (streq(text_str(&up), or_empty(self->machines)) &&
+        (dev_switch_lacks_masters(&machines) || !refresh_view(self, &arena, socket)))
         return;
-    }
-    if (current->revision == self->revision || read_view(self->client, &arena, &view)) return;
-    self->revision = current->revision;
+    free(self->machines);
+    self->machines = str_dup(text_str(&up));
+    port_view_t view = self->view;
+    view.machines = &machines;
     ports_wanted_t wanted = {0};
     port_plan(&arena, &view, &wanted);
     apply(self, &arena, &wanted);

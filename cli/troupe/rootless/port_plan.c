@@ -32,13 +32,21 @@ static bool has_ready_endpoint(arena_t *arena, const port_view_t *view,
     return false;
 }
 
-// Returns the address of the first node that serves the Service, or any with NULL. "": none.
+// Returns NULL unless the machine is up, and its Node is ready.
+static const Core__Node *find_usable(const port_view_t *view, const dev_switch_machine_t *machine) {
+    for (size_t i = 0; machine->is_up && i < view->nodes.len; i++) {
+        const Core__Node *node = (const void *)view->nodes.at[i];
+        if (streq(node->metadata->name, machine->name) && node_is_ready(node->status)) return node;
+    }
+    return NULL;
+}
+
+// Returns the address of the first machine that serves the Service, or any with NULL. "": none.
 static const char *node_for(arena_t *arena, const port_view_t *view, const Core__Service *service) {
     const bool is_local = service && streq(or_empty(service->spec->externaltrafficpolicy), "Local");
-    for (size_t i = 0; i < view->nodes.len; i++) {
-        const Core__Node *node = (const void *)view->nodes.at[i];
-        if (!node_is_ready(node->status) ||
-            (is_local && !has_ready_endpoint(arena, view, service, node->metadata->name)))
+    for (size_t i = 0; i < view->machines->len; i++) {
+        const Core__Node *node = find_usable(view, &view->machines->at[i]);
+        if (!node || (is_local && !has_ready_endpoint(arena, view, service, node->metadata->name)))
             continue;
         for (size_t k = 0; k < node->status->n_addresses; k++)
             if (has_prefix(or_empty(node->status->addresses[k]->address), SITE_PREFIX))
@@ -85,6 +93,22 @@ static void add_service(arena_t *arena, const port_view_t *view, const Core__Ser
     }
 }
 
+static void add_pod(arena_t *arena, const Core__Pod *pod, ports_wanted_t *wanted) {
+    const char *address = text_at(arena, pod, "status.hostIP");
+    if (pod_has_ended(pod) || !has_prefix(address, SITE_PREFIX)) return;
+    for (size_t c = 0; c < pod->spec->n_containers; c++)
+        for (size_t i = 0; i < pod->spec->containers[c]->n_ports; i++) {
+            const Core__ContainerPort *port = pod->spec->containers[c]->ports[i];
+            if (!port->hostport || streq(or_empty(port->protocol), "SCTP")) continue;
+            add_port(arena, wanted,
+                     (port_wanted_t){.what = arena_printf(arena, "node %s, host port",
+                                                          or_empty(pod->spec->nodename)),
+                                     .is_udp = streq(or_empty(port->protocol), "UDP"),
+                                     .port = port->hostport,
+                                     .address = address});
+        }
+}
+
 void port_plan(arena_t *arena, const port_view_t *view, ports_wanted_t *wanted) {
     const char *ingress = "";
     for (size_t i = 0; i < view->ingresses.len && !*ingress; i++)
@@ -93,4 +117,6 @@ void port_plan(arena_t *arena, const port_view_t *view, ports_wanted_t *wanted) 
     add_port(arena, wanted, (port_wanted_t){.what = "ingress", .port = HTTPS, .address = ingress});
     for (size_t i = 0; i < view->services.len; i++)
         add_service(arena, view, (const void *)view->services.at[i], wanted);
+    for (size_t i = 0; i < view->pods.len; i++)
+        add_pod(arena, (const void *)view->pods.at[i], wanted);
 }

@@ -2,9 +2,11 @@
 // Pure.
 #pragma once
 #include "cli/troupe/admin/admin_api.h"
+#include "runtime/linux/dev_switch.h"
 
 typedef struct {
-    admin_list_t nodes, services, slices, ingresses;
+    admin_list_t nodes, services, slices, ingresses, pods;
+    const dev_switch_t *machines; // they are current; the objects may be old
 } port_view_t;
 
 typedef struct {
@@ -17,7 +19,8 @@ typedef struct {
 
 typedef VEC(port_wanted_t) ports_wanted_t;
 
-// Adds the ports of Ingresses, of load balancers, and node ports. Texts are in the arena.
+// Adds the ports of Ingresses, of load balancers, node ports and host ports. Texts are in the
+// arena.
 void port_plan(arena_t *arena, const port_view_t *view, ports_wanted_t *wanted);
 // Returns the port that the user's computer tries at this attempt, from 0; 0: there is no other.
 // An ordinary user cannot listen on 80, and gets 8080.

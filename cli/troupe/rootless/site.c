@@ -2,6 +2,7 @@
 #include "actors/kubelet/runtime/crun_version.h"
 #include "cli/troupe/rootless/blob_cache.h"
 #include "cli/troupe/rootless/port_forwards.h"
+#include "cli/troupe/rootless/port_relay.h"
 #include "cli/troupe/rootless/site_files.h"
 #include "cli/troupe/rootless/site_machines.h"
 #include "cli/troupe/rootless/slirp.h"
@@ -35,7 +36,8 @@ enum {
     PORTS_POLL_MS = 200,
     ANSWER_MS = 100,  // a machine that orders its own fault answers the user first
     SHARE_EVERY = 10, // polls
-    JOIN_WORDS = 5,   // ADDRESS --token TOKEN --ca-hash HASH
+    SLIRP_AGAIN_MS = 500,
+    JOIN_WORDS = 5, // ADDRESS --token TOKEN --ca-hash HASH
 };
 
 typedef struct {
@@ -94,29 +96,43 @@ static void claim_host_address(site_t *s) {
     }
 }
 
-static err_t make_network(site_t *s, why_t *why) {
+// slirp4netns makes its device at each start.
+static err_t connect_slirp(site_t *s, why_t *why) {
     const slirp_forward_t api = {.host_address = "127.0.0.1",
                                  .host_port = s->o->api_port,
                                  .address = s->o->masters > 1 ? SITE_API_ADDRESS
                                                               : site_machine_address(&s->arena, 0),
                                  .port = SITE_API_PORT};
-    claim_host_address(s);
-    err_t err = slirp_prepare(&s->slirp, s->o->folder, why);
-    if (!err) err = user_namespace_enter(CLONE_NEWNET, why);
-    if (!err) err = slirp_start(&s->slirp, why);
-    if (!err) err = netlink_new(&s->machines.netlink, why);
-    if (!err) err = netlink_create_bridge(s->machines.netlink, SITE_BRIDGE, why);
-    if (!err) err = netlink_attach_device(s->machines.netlink, SITE_BRIDGE, "", why);
-    if (!err) err = netlink_attach_device(s->machines.netlink, SLIRP_DEVICE, SITE_BRIDGE, why);
+    const err_t err = netlink_attach_device(s->machines.netlink, SLIRP_DEVICE, SITE_BRIDGE, why);
     if (!err && !slirp_add(s->o->folder, &api))
         return why_set(why, ERR_EXISTS, "port %d of 127.0.0.1 is in use", api.host_port);
     return err;
 }
 
+static err_t make_network(site_t *s, why_t *why) {
+    claim_host_address(s);
+    err_t err = port_relay_start_on_computer(s->o->folder, s->o->access, why);
+    if (!err) err = slirp_prepare(&s->slirp, s->o->folder, why);
+    if (!err) err = user_namespace_enter(CLONE_NEWNET, why);
+    if (!err) err = slirp_start(&s->slirp, why);
+    if (!err) err = netlink_new(&s->machines.netlink, why);
+    if (!err) err = netlink_create_bridge(s->machines.netlink, SITE_BRIDGE, why);
+    if (!err) err = netlink_attach_device(s->machines.netlink, SITE_BRIDGE, "", why);
+    return err ? err : connect_slirp(s, why);
+}
+
+// These files hold only while the site runs.
+static void remove_run_files(site_t *s) {
+    static const char *const names[] = {DEV_SWITCH_STATES, DEV_SWITCH_ORDERS, SITE_PORTS};
+    for (size_t i = 0; i < LENGTH_OF(names); i++) (void)unlink(path_of(s, names[i]));
+    (void)!tree_remove(path_of(s, SITE_LOCAL), TREE_MOUNTS_STAY, NULL);
+}
+
 static err_t link_socket(site_t *s, size_t master, why_t *why) {
     const char *name =
         master ? arena_printf(&s->arena, "troupe-node-%zu.sock", master + 1) : "troupe.sock";
-    if (symlink(site_machine_path(&s->arena, ".", master, "run/troupe.sock"), path_of(s, name)))
+    if (symlink(site_machine_path(&s->arena, ".", master, "run/troupe.sock"), path_of(s, name)) &&
+        errno != EEXIST)
         return why_errno(why, errno, "%s", path_of(s, name));
     return ERR_OK;
 }
@@ -138,12 +154,12 @@ static err_t make_files(site_t *s, why_t *why) {
                               path_of(s, SITE_IMAGES), why);
     if (err) return err;
     blob_cache_trim(arena_printf(&s->arena, "%s/blobs", o->cache), CACHE_MAX_BYTES);
-    if (!mkfifo(path_of(s, SITE_ORDERS), 0600))
-        s->orders_fd = open(path_of(s, SITE_ORDERS), O_RDWR | O_NONBLOCK | O_CLOEXEC);
-    return s->orders_fd < 0 ? why_errno(why, errno, "%s", path_of(s, SITE_ORDERS)) : ERR_OK;
+    if (!mkfifo(path_of(s, DEV_SWITCH_ORDERS), 0600))
+        s->orders_fd = open(path_of(s, DEV_SWITCH_ORDERS), O_RDWR | O_NONBLOCK | O_CLOEXEC);
+    return s->orders_fd < 0 ? why_errno(why, errno, "%s", path_of(s, DEV_SWITCH_ORDERS)) : ERR_OK;
 }
 
-// ---- the first boot -----------------------------------------------------------------------------
+// ---- the start ----------------------------------------------------------------------------------
 static err_t await_boot(site_t *s, size_t index, why_t *why) {
     struct pollfd fds[] = {{s->signal_fd, POLLIN, 0}, {s->machines.at[index].socket_fd, POLLIN, 0}};
     while (poll(fds, LENGTH_OF(fds), -1) <= 0) continue;
@@ -162,6 +178,14 @@ static err_t read_join_line(site_t *s, const char **ret_words, why_t *why) {
     rest += strlen(mark);
     for (size_t i = 0; i < JOIN_WORDS; i++) ret_words[i] = or_empty(strsep(&rest, " \n"));
     return ERR_OK;
+}
+
+static err_t reboot_all(site_t *s, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < s->o->machines; i++)
+        err = site_machines_reboot(&s->machines, i, why);
+    for (size_t i = 0; !err && i < s->o->machines; i++) err = await_boot(s, i, why);
+    return err;
 }
 
 static err_t boot_all(site_t *s, why_t *why) {
@@ -183,7 +207,9 @@ static err_t boot_all(site_t *s, why_t *why) {
 static _Noreturn void keep_ports(const site_t *s, pid_t site) {
     for (size_t i = 0; i < s->machines.len; i++) close(s->machines.at[i].lock_fd);
     log_set_level(LOG_LEVEL_ERROR);
-    port_forwards_t *forwards = port_forwards_new(s->o->folder, s->host_address);
+    port_forwards_t *forwards =
+        port_forwards_new(s->o->folder, s->host_address,
+                          (host_paths_t){.access = s->o->access, .shared = s->machines.shared});
     for (size_t polls = 1; getppid() == site; polls++) {
         port_forwards_update(forwards);
         if (polls % SHARE_EVERY == 0) share_blobs(s->o);
@@ -213,6 +239,20 @@ static void read_orders(site_t *s) {
         site_machines_obey(&s->machines, line);
 }
 
+static void end_child(pid_t pid) {
+    if (pid > 0 && !kill(pid, SIGKILL)) spawn_wait(pid);
+}
+
+static err_t restart_slirp(site_t *s, why_t *why) {
+    log_warn("site", "slirp4netns has exited, and is started again");
+    end_child(s->ports_pid);
+    s->ports_pid = -1;
+    wait_for(SLIRP_AGAIN_MS);
+    err_t err = slirp_restart(&s->slirp, why);
+    if (!err) err = connect_slirp(s, why);
+    return err ? err : start_ports(s, why);
+}
+
 static err_t serve(site_t *s, why_t *why) {
     enum { SIGNALS, SLIRP, ORDERS, MACHINES };
     for (;;) {
@@ -221,6 +261,7 @@ static err_t serve(site_t *s, why_t *why) {
                                                                           POLLIN},
                                                                [ORDERS] = {s->orders_fd, POLLIN}};
         const int64_t wait_ms = site_machines_end_faults(&s->machines) - clock_monotonic_ms();
+        site_machines_publish(&s->machines);
         for (size_t i = 0; i < s->machines.len; i++) {
             fds[MACHINES + 2 * i] = (struct pollfd){s->machines.at[i].socket_fd, POLLIN, 0};
             fds[MACHINES + 2 * i + 1] = (struct pollfd){s->machines.at[i].pidfd, POLLIN, 0};
@@ -230,7 +271,7 @@ static err_t serve(site_t *s, why_t *why) {
              : wait_ms > 0       ? (int)wait_ms
                                  : 0);
         if (fds[SIGNALS].revents) return ERR_OK;
-        if (fds[SLIRP].revents) return why_set(why, ERR_UNAVAILABLE, "slirp4netns has exited");
+        if (fds[SLIRP].revents && restart_slirp(s, why)) return ERR_UNAVAILABLE;
         for (size_t i = 0; i < s->machines.len; i++) {
             if (fds[MACHINES + 2 * i].revents && site_machines_end_boot(&s->machines, i, why))
                 log_error("site", "%s", why->text);
@@ -240,33 +281,45 @@ static err_t serve(site_t *s, why_t *why) {
     }
 }
 
-static void end_child(pid_t pid) {
-    if (pid > 0 && !kill(pid, SIGKILL)) spawn_wait(pid);
+// A second signal cuts the power of the machines that are still shutting down.
+static void end_machines(site_t *s) {
+    struct signalfd_siginfo first;
+    (void)!read(s->signal_fd, &first, sizeof first);
+    if (s->o->is_kept(s->o->folder)) site_machines_stop_all(&s->machines, s->signal_fd);
+    site_machines_cut_all(&s->machines);
 }
 
 err_t site_run(const site_options_t *o, why_t *why) {
     site_t s = {.o = o,
-                .machines = {o->folder, o->cgroup, o->program, .len = o->machines},
+                .machines = {.folder = o->folder,
+                             .cgroup = o->cgroup,
+                             .program = o->program,
+                             .access = o->access,
+                             .len = o->machines,
+                             .masters = o->masters},
                 .orders_fd = -1};
     sigset_t term;
     sigemptyset(&term);
     sigaddset(&term, SIGTERM);
-    s.signal_fd = signalfd(-1, &term, SFD_CLOEXEC);
+    s.signal_fd = signalfd(-1, &term, SFD_CLOEXEC | SFD_NONBLOCK);
     for (size_t i = 0; i < o->machines; i++) s.machines.at[i] = (site_machine_t){-1, -1, -1};
     set_environment(&s);
     s.machines.shared = shared_folders(&s);
+    remove_run_files(&s);
     err_t err = make_network(&s, why);
     if (!err) err = make_files(&s, why);
-    if (!err) err = boot_all(&s, why);
+    if (!err) err = o->has_run ? reboot_all(&s, why) : boot_all(&s, why);
     if (!err) share_blobs(o); // a first start wants a data folder without containerd's files
     if (!err) err = start_ports(&s, why);
     if (!err) child_status_send(o->status_fd, "ready", NULL);
     if (!err) err = serve(&s, why);
     end_child(s.ports_pid);
-    site_machines_cut_all(&s.machines);
+    end_machines(&s);
     end_child(s.slirp.pid);
     if (s.ports_pid) share_blobs(o);
-    (void)!tree_remove(path_of(&s, SITE_MACHINES), TREE_MOUNTS_STAY, NULL);
+    remove_run_files(&s);
+    if (!o->is_kept(o->folder))
+        (void)!tree_remove(path_of(&s, SITE_MACHINES), TREE_MOUNTS_STAY, NULL);
     netlink_destroy(&s.machines.netlink);
     arena_done(&s.arena);
     return err;

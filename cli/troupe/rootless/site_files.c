@@ -3,6 +3,7 @@
 #include "cli/troupe/rootless/site_layout.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/dev_machine.h"
+#include <unistd.h>
 
 // The computer's disk may be almost full for other reasons. That is no reason to evict pods.
 #define KUBELET_LINES                                                                         \
@@ -29,10 +30,13 @@ err_t site_files_write(const site_files_t *files, size_t index, why_t *why) {
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < LENGTH_OF(folders); i++)
         err = fs_make_dirs(site_machine_path(&arena, files->folder, index, folders[i]), 0755, why);
-    for (size_t i = 0; !err && i < LENGTH_OF(texts); i++)
-        if (texts[i][1])
-            err = fs_replace_unsynced(arena_printf(&arena, "%s/%s", config, texts[i][0]),
-                                      texts[i][1], strlen(texts[i][1]),
-                                      has_prefix(texts[i][1], "#!") ? 0700 : 0600, why);
+    for (size_t i = 0; !err && i < LENGTH_OF(texts); i++) {
+        const char *path = arena_printf(&arena, "%s/%s", config, texts[i][0]), *text = texts[i][1];
+        if (text)
+            err = fs_replace_unsynced(path, text, strlen(text),
+                                      has_prefix(text, "#!") ? 0700 : 0600, why);
+        else
+            (void)unlink(path); // an earlier start may have needed it
+    }
     return err;
 }

@@ -7,25 +7,28 @@
 //     FOLDER/machines/node-1/run/     its /run/troupe; emptied at each boot
 //     FOLDER/machines/node-1/init     locked by its first process, whose pid it has
 //     FOLDER/troupe.sock, troupe-node-2.sock    links to the sockets of the masters
+//     FOLDER/states, orders           see dev_switch.h
 #pragma once
-#include "runtime/base/arena.h"
+#include "runtime/linux/dev_machine.h"
+#include "runtime/linux/dev_switch.h"
 
-#define SITE_MACHINES    "machines"
-#define SITE_IMAGES      "images"
-#define SITE_PORTS       "ports"  // the text of `troupe dev ports`
-#define SITE_ORDERS      "orders" // a FIFO
-#define SITE_SLIRP       "slirp.sock"
+#define SITE_MACHINES         "machines"
+#define SITE_IMAGES           "images"
+#define SITE_PORTS            "ports" // the text of `troupe dev ports`
+#define SITE_LOCAL            "local" // the sockets of port_relay.h
+#define SITE_SLIRP            "slirp.sock"
 
 // In a machine.
-#define SITE_DATA        "/var/lib/troupe"
-#define SITE_CONFIG      "/var/lib/troupe-config" // its root cannot write to /etc
+#define SITE_DATA             "/var/lib/troupe"
+#define SITE_CONFIG           "/var/lib/troupe-config" // its root cannot write to /etc
+#define SITE_LOCAL_IN_MACHINE DEV_MACHINE_FOLDER "/" SITE_LOCAL
 
 // 198.18.0.0/15 is reserved for tests (RFC 2544). slirp4netns takes the addresses 2 and 3.
-#define SITE_PREFIX      "198.18.0."
-#define SITE_NETWORK     SITE_PREFIX "0/24"
-#define SITE_GATEWAY     SITE_PREFIX "2"
-#define SITE_RESOLVER    SITE_PREFIX "3"
-#define SITE_API_ADDRESS SITE_PREFIX "10" // moves between several masters
+#define SITE_PREFIX           "198.18.0."
+#define SITE_NETWORK          SITE_PREFIX "0/24"
+#define SITE_GATEWAY          SITE_PREFIX "2"
+#define SITE_RESOLVER         SITE_PREFIX "3"
+#define SITE_API_ADDRESS      SITE_PREFIX "10" // moves between several masters
 
 enum { SITE_MACHINES_MAX = 10, SITE_FIRST_HOST = 11, SITE_PREFIX_BITS = 24, SITE_API_PORT = 6443 };
 

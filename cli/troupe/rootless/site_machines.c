@@ -9,6 +9,7 @@
 #include "runtime/linux/netlink_device.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <sched.h>
 #include <signal.h>
 #include <sys/file.h>
@@ -22,6 +23,7 @@ enum {
     NAMESPACES = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWUTS | CLONE_NEWIPC,
     WORDS_MAX = 24,
     RETRY_MS = 1000,
+    STOP_MS = 60 * 1000, // more than shutdownGracePeriod
 };
 
 // ---- booting ------------------------------------------------------------------------------------
@@ -81,6 +83,7 @@ err_t site_machines_boot(site_machines_t *all, size_t index, const char *const *
         return why_errno(why, errno, "socketpair");
     machine_init_t init = {.folder = all->folder,
                            .shared = all->shared,
+                           .access = all->access,
                            .index = index,
                            .boot = boot_command(&arena, all, words),
                            .has_cgroup = all->cgroup,
@@ -88,7 +91,8 @@ err_t site_machines_boot(site_machines_t *all, size_t index, const char *const *
     const pid_t pid = fork_machine(all, &init, fds[0]);
     *machine = (site_machine_t){.pidfd = pid < 0 ? -1 : pidfd_open(pid, 0),
                                 .socket_fd = fds[0],
-                                .lock_fd = -1};
+                                .lock_fd = -1,
+                                .down_ms = machine->down_ms};
     err = machine->pidfd < 0 ? why_errno(why, errno, "make the namespaces") : ERR_OK;
     close(fds[1]);
     if (!err) err = plug_in(all, name, index, pid, why);
@@ -98,6 +102,10 @@ err_t site_machines_boot(site_machines_t *all, size_t index, const char *const *
     if (!err && write(machine->socket_fd, "", 1) < 0) err = why_errno(why, errno, "start");
     if (err) close_fdp(&machine->socket_fd); // its process exits
     return err ? why_wrap(why, err, "%s", name) : ERR_OK;
+}
+
+err_t site_machines_reboot(site_machines_t *all, size_t index, why_t *why) {
+    return site_machines_boot(all, index, (const char *const[]){"up", "-d", NULL}, why);
 }
 
 err_t site_machines_end_boot(site_machines_t *all, size_t index, why_t *why) {
@@ -119,6 +127,16 @@ void site_machines_reap(site_machines_t *all, size_t index) {
     close_fdp(&machine->lock_fd);
     if (all->cgroup) site_cgroup_remove(all->cgroup, site_machine_name(&arena, index));
     if (!machine->fault_until_ms) machine->fault_until_ms = clock_monotonic_ms() + RETRY_MS;
+}
+
+void site_machines_stop_all(site_machines_t *all, int cancel_fd) {
+    const int64_t deadline_ms = clock_monotonic_ms() + STOP_MS;
+    for (size_t i = 0; i < all->len; i++) pidfd_send_signal(all->at[i].pidfd, SIGTERM, NULL, 0);
+    for (size_t i = 0; i < all->len; i++) {
+        struct pollfd fds[] = {{all->at[i].pidfd, POLLIN, 0}, {cancel_fd, POLLIN, 0}};
+        const int64_t left_ms = deadline_ms - clock_monotonic_ms();
+        if (fds[0].fd >= 0 && left_ms > 0) poll(fds, LENGTH_OF(fds), (int)left_ms);
+    }
 }
 
 void site_machines_cut_all(site_machines_t *all) {
@@ -157,8 +175,7 @@ static err_t end_fault(site_machines_t *all, size_t index, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     site_machine_t *machine = &all->at[index];
     machine->fault_until_ms = 0;
-    if (machine->pidfd < 0)
-        return site_machines_boot(all, index, (const char *const[]){"up", "-d", NULL}, why);
+    if (machine->pidfd < 0) return site_machines_reboot(all, index, why);
     return netlink_attach_device(all->netlink, site_machine_name(&arena, index), SITE_BRIDGE, why);
 }
 
@@ -176,4 +193,28 @@ int64_t site_machines_end_faults(site_machines_t *all) {
             next_ms = machine->fault_until_ms;
     }
     return next_ms;
+}
+
+// ---- states -------------------------------------------------------------------------------------
+static const char *state_of(const site_machine_t *machine) {
+    if (machine->pidfd < 0) return "off";
+    return machine->fault_until_ms || machine->socket_fd >= 0 ? "down" : "up";
+}
+
+void site_machines_publish(site_machines_t *all) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t lines = {.arena = &arena};
+    size_t order[SITE_MACHINES_MAX];
+    for (size_t i = 0; i < all->len; i++) {
+        if (!streq(state_of(&all->at[i]), "up")) all->at[i].down_ms = clock_monotonic_ms();
+        size_t at = i;
+        for (; at && all->at[order[at - 1]].down_ms > all->at[i].down_ms; at--)
+            order[at] = order[at - 1];
+        order[at] = i;
+    }
+    for (size_t i = 0; i < all->len; i++)
+        text_addf(&lines, "%s %s %s\n", site_machine_name(&arena, order[i]),
+                  order[i] < all->masters ? "master" : "worker", state_of(&all->at[order[i]]));
+    (void)!fs_replace_unsynced(arena_printf(&arena, "%s/" DEV_SWITCH_STATES, all->folder), lines.at,
+                               lines.len, 0600, NULL);
 }

@@ -1,5 +1,6 @@
 // site_machines - boots the machines of a site, and carries out their faults.
 #pragma once
+#include "cli/troupe/rootless/site_access.h"
 #include "cli/troupe/rootless/site_layout.h"
 #include "runtime/linux/netlink.h"
 #include <sys/types.h>
@@ -12,25 +13,33 @@ typedef struct {
     int lock_fd;   // of the file with its pid
     bool is_stopping;
     int64_t fault_until_ms; // 0: it has no fault
+    int64_t down_ms;        // when it was last seen not to be up
 } site_machine_t;
 
 typedef struct {
     const char *folder, *cgroup; // cgroup NULL: none is delegated
     const char *program;         // troupe
     const char *shared;          // see machine_root_enter
+    const site_access_t *access;
     netlink_t *netlink;
     site_machine_t at[SITE_MACHINES_MAX];
-    size_t len;
+    size_t len, masters;
 } site_machines_t;
 
 // Starts a machine that is off. It runs `troupe` with these words, which end with NULL.
 err_t site_machines_boot(site_machines_t *all, size_t index, const char *const *words,
                          why_t *why) MUST_USE;
-// Reads the result of that, when socket_fd is readable.
+// Starts one that has booted before.
+err_t site_machines_reboot(site_machines_t *all, size_t index, why_t *why) MUST_USE;
+// Reads the result of a boot, when socket_fd is readable.
 err_t site_machines_end_boot(site_machines_t *all, size_t index, why_t *why) MUST_USE;
 // Waits for the machine's first process. Call it when pidfd is readable.
 void site_machines_reap(site_machines_t *all, size_t index);
+// Shuts all down, and waits for them. It gives up when `cancel_fd` is readable.
+void site_machines_stop_all(site_machines_t *all, int cancel_fd);
 void site_machines_cut_all(site_machines_t *all);
+// Writes the file of dev_switch.h.
+void site_machines_publish(site_machines_t *all);
 
 // Carries out a line of dev_machine_order.
 void site_machines_obey(site_machines_t *all, char *line);

@@ -15,8 +15,7 @@ enum { ANSWER_MAX_BYTES = 4096, ANSWER_MAX_NODES = 64, ANSWER_TIMEOUT_S = 5 };
 // Pods must not reach what the user runs on loopback.
 static _Noreturn void become_slirp(const char *folder, pid_t site, int socket_fd) {
     arena_t arena = {0};
-    char go;
-    if (read(socket_fd, &go, 1) != 1) _exit(1);
+    (void)unlink(arena_printf(&arena, "%s/" SITE_SLIRP, folder));
     const char *const argv[] = {"slirp4netns",
                                 ("--cidr=" SITE_NETWORK),
                                 "--disable-host-loopback",
@@ -31,23 +30,42 @@ static _Noreturn void become_slirp(const char *folder, pid_t site, int socket_fd
     _exit(1);
 }
 
+// Each byte from the site starts the program, which then sends "1". Its exit is reported by "x".
+static _Noreturn void keep_slirp(const char *folder, pid_t site, int socket_fd) {
+    for (char go; read(socket_fd, &go, 1) == 1;) {
+        const pid_t pid = spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, NULL);
+        if (!pid) become_slirp(folder, site, socket_fd);
+        if (pid > 0) spawn_wait(pid);
+        if (write(socket_fd, "x", 1) != 1) break;
+    }
+    _exit(0);
+}
+
 err_t slirp_prepare(slirp_t *slirp, const char *folder, why_t *why) {
     int fds[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds))
         return why_errno(why, errno, "socketpair");
     const pid_t site = getpid();
-    *slirp = (slirp_t){spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, why), fds[0]};
+    *slirp = (slirp_t){
+        spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL, .name = "troupe:slirp"}, why), fds[0]};
     if (!slirp->pid) close(fds[0]);
-    if (!slirp->pid) become_slirp(folder, site, fds[1]);
+    if (!slirp->pid) keep_slirp(folder, site, fds[1]);
     close(fds[1]);
     return slirp->pid < 0 ? ERR_EXHAUSTED : ERR_OK;
 }
 
 err_t slirp_start(const slirp_t *slirp, why_t *why) {
     char ready;
-    if (write(slirp->socket_fd, "", 1) == 1 && read(slirp->socket_fd, &ready, 1) == 1)
+    if (write(slirp->socket_fd, "", 1) == 1 && read(slirp->socket_fd, &ready, 1) == 1 &&
+        ready == '1')
         return ERR_OK;
     return why_set(why, ERR_UNAVAILABLE, "slirp4netns has exited; --verbose shows its message");
+}
+
+err_t slirp_restart(const slirp_t *slirp, why_t *why) {
+    char exited;
+    (void)!read(slirp->socket_fd, &exited, 1);
+    return slirp_start(slirp, why);
 }
 
 // Returns the member "return" of the answer; NULL: the request has failed.

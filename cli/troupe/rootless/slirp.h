@@ -7,13 +7,15 @@
 
 typedef struct {
     pid_t pid;
-    int socket_fd; // the program exits when this is closed
+    int socket_fd; // readable when the program has exited; it exits when this is closed
 } slirp_t;
 
 // Starts a child, which stays in the user's namespaces. Call it before leaving these.
 err_t slirp_prepare(slirp_t *slirp, const char *folder, why_t *why) MUST_USE;
 // Returns when the child has made SLIRP_DEVICE in the present network of this process.
 err_t slirp_start(const slirp_t *slirp, why_t *why) MUST_USE;
+// Does the same after the program has exited. All forwards are lost.
+err_t slirp_restart(const slirp_t *slirp, why_t *why) MUST_USE;
 
 typedef struct {
     bool is_udp;

@@ -1,5 +1,6 @@
 // Which ports and which ids a cluster of `troupe dev --containers` gets.
 #include "cli/troupe/rootless/port_plan.h"
+#include "cli/troupe/rootless/site_access.h"
 #include "cli/troupe/rootless/site_layout.h"
 #include "cli/troupe/rootless/user_namespace.h"
 #include "support/build.h"
@@ -25,12 +26,34 @@ Test(port_plan, ports_lead_to_a_machine_that_is_ready)
                            "spec.ports[0].nodePort=30080; status.loadBalancer.ingress[0].ip=%s",
                            site_machine_address(&arena, 0)));
     ports_wanted_t wanted = {0};
-    port_plan(&arena, &(port_view_t){.nodes = {nodes, 2}, .services = {&service, 1}}, &wanted);
+    dev_switch_machine_t both[] = {{.name = "node-1", .is_up = true},
+                                   {.name = "node-2", .is_up = true}};
+    const port_view_t view = {.nodes = {nodes, 2},
+                              .services = {&service, 1},
+                              .machines = &(dev_switch_t){.at = both, .len = 2}};
+    port_plan(&arena, &view, &wanted);
     cr_assert_eq(wanted.len, 2);
     cr_expect(wanted.at[0].port == 80 && wanted.at[1].port == 30080);
     for (size_t i = 0; i < wanted.len; i++)
         cr_expect_str_eq(wanted.at[i].address, site_machine_address(&arena, 1));
     vec_done(&wanted);
+    both[1].is_up = false;
+    port_plan(&arena, &view, &wanted);
+    cr_expect_eq(wanted.len, 0, "a Node may be ready only because no master is on");
+}
+
+Test(site_access, only_paths_that_a_node_lacks_are_hidden)
+{
+    const site_access_t access = {.folders = {"/home/u/src"}, .folders_len = 1};
+    static const char *const shown[] = {"/home/u/src",   "/home//u/src/a/",
+                                        "/home/u/bin/x", "/etc/ssl",
+                                        "/var/log/pods", "/",
+                                        "/tmp",          ""};
+    static const char *const hidden[] = {"/home/u", "/home/u/src2", "/home/u/src/../x", "/tmp/a"};
+    for (size_t i = 0; i < LENGTH_OF(shown); i++)
+        cr_expect_not(site_access_hides(&access, "/home/u/bin::/", shown[i]), "%s", shown[i]);
+    for (size_t i = 0; i < LENGTH_OF(hidden); i++)
+        cr_expect(site_access_hides(&access, "/home/u/bin::/", hidden[i]), "%s", hidden[i]);
 }
 
 Test(port_plan, a_port_that_is_taken_has_others)

@@ -1,0 +1,14 @@
+// port_relay - lets the machines of a site reach chosen TCP ports on the computer's loopback.
+//
+//     localhost:PORT of a node ─────┬─► FOLDER/local/PORT ─► localhost:PORT of the computer
+//     DEV_MACHINE_COMPUTER_IP:PORT ─┘   (a unix socket)
+//
+// slirp4netns can only open all of loopback or nothing. So one process in each machine and one in
+// the user's network pass the connections on. Each ends with its parent.
+#pragma once
+#include "cli/troupe/rootless/site_access.h"
+
+// Both start nothing without ports. Call the first one before leaving the user's namespaces.
+err_t port_relay_start_on_computer(const char *folder, const site_access_t *access,
+                                   why_t *why) MUST_USE;
+err_t port_relay_start_on_machine(const site_access_t *access, why_t *why) MUST_USE;
