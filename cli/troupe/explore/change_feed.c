@@ -24,6 +24,8 @@ static bool is_ending_pod(const object_facts_t *o) {
     return o && o->is_deleting && streq(o->resource, "pods");
 }
 
+static bool is_held(const object_facts_t *o) { return o && o->is_deleting && o->is_held; }
+
 static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_deleted,
                         why_t *why) {
     CLEANUP(arena_done) arena_t scratch = {0};
@@ -43,6 +45,9 @@ static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_
                                      ? map_put(&feed->last, change.key, (void *)change.object)
                                      : map_remove(&feed->last, change.key);
     feed->ending_pods += is_ending_pod(change.object) - is_ending_pod(last);
+    feed->held_objects += is_held(change.object) - is_held(last);
+    change.before = last;
+    change.revision = kv->mod_revision;
     if (!last || !change.object || !object_facts_eq(last, change.object))
         vec_push(&feed->run->changes, change);
     return ERR_OK;

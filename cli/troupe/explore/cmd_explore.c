@@ -8,7 +8,9 @@
 #include "runtime/base/fs.h"
 #include "runtime/format/duration.h"
 #include "runtime/format/shell_word.h"
+#include <errno.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 enum { EXIT_FINDINGS = 2, SHORT_PARTS = 8, NANOS_PER_MS = 1000 * 1000, RUNS_MAX = 100 * 1000 };
 
@@ -17,8 +19,8 @@ typedef struct {
     option_values_t steps;
     words_t setup, ignores, faults, words, program;
     const char *check, *quiet, *timeout, *junit;
-    int64_t runs;
-    bool is_verbose, help;
+    int64_t runs, jobs;
+    bool stops_at_first, is_verbose, help;
 } explore_flags_t;
 
 static bool step_option(size_t index, option_t *ret) {
@@ -40,6 +42,8 @@ static const option_t options[] = {
            "is not compared, such as widgets:status.attempts"),
     OPTION("fault", OPTION_STRINGS, faults, "FAULT", "only one run, with the faults of a finding"),
     OPTION("runs", OPTION_COUNT, runs, "N", "with faults [all at one write, and 30 pairs]"),
+    OPTION("jobs", OPTION_COUNT, jobs, "N", "runs at a time, each with its own cluster [1]"),
+    OPTION("fail-fast", OPTION_FLAG, stops_at_first, NULL, "stop after the first finding"),
     OPTION("quiet", OPTION_STRING, quiet, "TIME", "no change for so long counts as rest [2s]"),
     OPTION("timeout", OPTION_STRING, timeout, "TIME", "for a step to reach its result [15s]"),
     OPTION("junit", OPTION_STRING, junit, "FILE", "write the results as JUnit XML"),
@@ -94,6 +98,8 @@ static err_t read_scenario(arena_t *arena, explore_flags_t *f, explore_scenario_
     if (f->words.len || !f->program.len)
         return why_set(why, ERR_USAGE, "name the program to test after --");
     if (!f->runs) return why_set(why, ERR_USAGE, "--runs must be at least 1");
+    if (f->jobs < 1 || f->jobs > EXPLORE_JOBS_MAX)
+        return why_set(why, ERR_USAGE, "--jobs must be 1 to %d", EXPLORE_JOBS_MAX);
     if (!dev_troupectl(arena)) return why_set(why, ERR_NOT_FOUND, "/proc is not mounted");
     vec_push(&f->program, NULL);
     explore_step_t *steps = ARENA_ARRAY(arena, explore_step_t, f->steps.len + 1);
@@ -132,7 +138,7 @@ static err_t read_faults(arena_t *arena, const explore_flags_t *f, fault_set_t *
 
 // Copies the command line without the options that choose the runs.
 static void describe_command(arena_t *arena, int argc, char **argv, explorer_options_t *o) {
-    static const char *const omitted[] = {"--fault", "--runs", "--junit"};
+    static const char *const omitted[] = {"--fault", "--runs", "--jobs", "--junit"};
     text_t command = {.arena = arena}, program = {.arena = arena};
     text_add(&command, "troupe dev");
     for (int i = 0; i < argc && !streq(argv[i], "--"); i++) {
@@ -178,12 +184,23 @@ static err_t explore(arena_t *arena, const explore_flags_t *f, explorer_options_
     if (!err) dev_session_set_variables(cluster.folder, DEV_PRINT_NOTHING);
     if (!err) err = explore_connect(&o->scenario, why);
     if (!err) err = prepare(arena, f, &o->scenario, why);
-    if (!err) err = explorer_run(o, ret_findings, why);
+    if (!err) err = o->jobs.is_job ? explorer_serve(o, why) : explorer_run(o, ret_findings, why);
     client_destroy(&o->scenario.client);
     client_destroy(&o->scenario.api);
     dev_cluster_stop(&cluster);
     o->scenario.cluster = NULL;
     return err;
+}
+
+static _Noreturn void be_job(arena_t *arena, const explore_flags_t *f, explorer_options_t *o) {
+    why_t why;
+    o->scenario.shows_output = false;
+    const err_t err = freopen("/dev/null", "w", stdout) ? explore(arena, f, o, NULL, &why)
+                                                        : why_errno(&why, errno, "/dev/null");
+    if (err && err != ERR_CANCELLED)
+        (void)fprintf(stderr, "warning: job %s has ended, and the others take its runs: %s\n",
+                      getenv(EXPLORE_JOB_VARIABLE), why.text);
+    _exit(err_exit_code(err));
 }
 
 // It stays if the command fails early, or is killed.
@@ -198,8 +215,11 @@ static err_t write_unfinished_report(const char *path, why_t *why) {
 static err_t read_and_explore(int argc, char **argv, size_t *ret_findings, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     CLEANUP(flags_done)
-    explore_flags_t f = {
-        .shape = {1, DEV_UNSET, true}, .quiet = "2s", .timeout = "15s", .runs = DEV_UNSET};
+    explore_flags_t f = {.shape = {1, DEV_UNSET, true},
+                         .quiet = "2s",
+                         .timeout = "15s",
+                         .runs = DEV_UNSET,
+                         .jobs = 1};
     err_t err = options_read(&(option_set_t){options, NULL}, 1, argc - 1,
                              (const char *const *)argv + 1, &f, &f.words, &f.program, why);
     if (!err && f.help)
@@ -209,14 +229,20 @@ static err_t read_and_explore(int argc, char **argv, size_t *ret_findings, why_t
                         "of the program. The program gets KUBECONFIG.\nThe exit code is 2 if a run "
                         "has another result.",
                         options);
-    explorer_options_t o = {.runs_max = f.runs > RUNS_MAX ? RUNS_MAX : f.runs, .junit = f.junit};
+    explorer_options_t o = {.runs_max = f.runs > RUNS_MAX ? RUNS_MAX : f.runs,
+                            .stops_at_first = f.stops_at_first,
+                            .junit = f.junit};
     if (!err) err = dev_shape_complete(&f.shape, why);
     if (!err) err = read_scenario(&arena, &f, &o.scenario, why);
     if (!err) err = read_faults(&arena, &f, &o.only, why);
     if (!err && f.junit) err = write_unfinished_report(f.junit, why);
     if (err) return err;
     describe_command(&arena, argc, argv, &o);
-    return explore(&arena, &f, &o, ret_findings, why);
+    err = explore_jobs_start(&o.jobs, o.only.len ? 1 : (size_t)f.jobs, why);
+    if (o.jobs.is_job) be_job(&arena, &f, &o);
+    if (!err) err = explore(&arena, &f, &o, ret_findings, why);
+    explore_jobs_stop(&o.jobs);
+    return err;
 }
 
 err_t cmd_dev_explore(int argc, char **argv, why_t *why) {

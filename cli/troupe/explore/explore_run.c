@@ -6,6 +6,7 @@
 #include "cli/troupe/dev/dev_program.h"
 #include "cli/troupe/dev/dev_state.h"
 #include "cli/troupe/explore/change_feed.h"
+#include "cli/troupe/explore/program_log.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
@@ -36,6 +37,7 @@ typedef struct {
     explore_outcome_t *outcome;
     run_record_t *record;
     change_feed_t feed;
+    program_log_t log;
     dev_program_t program, command;
     VEC(const Explore__Lease *) leases; // that the program has written
     size_t step, exits, refusals;
@@ -92,6 +94,14 @@ static void note_write(run_state_t *s, const Explore__Write *write) {
     s->request_at_ms = clock_monotonic_ms();
     s->refusals = write->code ? s->refusals + 1 : 0;
     s->may_retry = write->code || write->faults & FAULT_BIT(LOST);
+    if (write->has_overwritten &&
+        !object_facts_ignore_annotations(s->scenario->ignores, write->resource))
+        add_symptom(
+            s, SYMPTOM_OVERWRITTEN,
+            arena_printf(&s->record->arena,
+                         "%s %s/%s: an update without a resourceVersion has removed another "
+                         "client's change",
+                         write->resource, write->namespace_, write->name));
     if (write->faults) s->change_at_ms = s->request_at_ms;
     if (write->faults & FAULT_BIT(BEHIND)) s->behind_revision = write->revision - 1;
     for (size_t i = 0; i < s->faults->len; i++) {
@@ -122,6 +132,7 @@ static err_t send_order(run_state_t *s, Explore__Order order, bool *ret_awaits_k
                                 &explore__journal__descriptor, (void **)&journal, why);
     if (err) return err;
     const int64_t now_ms = clock_monotonic_ms();
+    if (s->program.pid) program_log_read(&s->log, s->record, s->step);
     for (size_t i = 0; i < journal->n_writes; i++) note_write(s, journal->writes[i]);
     for (size_t i = 0; i < journal->n_leases; i++) note_lease(s, journal->leases[i]);
     for (size_t i = 0; i < journal->n_watched; i++) note_watched(s->record, journal->watched[i]);
@@ -180,9 +191,12 @@ static err_t start_program(run_state_t *s, int64_t behind_revision, why_t *why) 
     if (err) return err;
     s->may_retry = false;
     wait_anew(s);
+    s->log.path = s->scenario->shows_output ? NULL : path_of(s, PROGRAM_LOG);
+    s->log.offset = 0;
+    if (s->log.path) (void)unlink(s->log.path);
     const dev_launch_t launch = {.argv = s->scenario->program,
                                  .has_own_group = true,
-                                 .log = s->scenario->shows_output ? NULL : path_of(s, PROGRAM_LOG),
+                                 .log = s->log.path,
                                  .kubeconfig = path_of(s, EXPLORE_KUBECONFIG),
                                  .mark = mark_of(s)};
     return dev_program_start(&s->program, &launch, why);
@@ -240,6 +254,8 @@ static bool is_tested_next(const run_state_t *s) {
     return s->step == scenario->steps_len && scenario->check;
 }
 
+static bool ends_span(const run_state_t *s) { return s->step && s->step == s->outcome->span_end; }
+
 static rest_view_t view_of(const run_state_t *s) {
     const int64_t now_ms = clock_monotonic_ms();
     const bool is_down = !s->program.pid;
@@ -251,7 +267,8 @@ static rest_view_t view_of(const run_state_t *s) {
                          .request_ms = now_ms - s->request_at_ms,
                          .fault_ms = s->fault_at_ms ? now_ms - s->fault_at_ms : -1,
                          .has_reference = s->reference,
-                         .had_fault = s->faults_reached != s->faults_before || s->is_behind,
+                         .had_fault =
+                             s->faults_reached != s->faults_before || s->is_behind || ends_span(s),
                          .is_tested_next = is_tested_next(s),
                          .has_command = s->command.pid,
                          .has_ending_pod = s->feed.ending_pods,
@@ -262,7 +279,35 @@ static rest_view_t view_of(const run_state_t *s) {
                          .is_different = s->compared_changes == s->record->changes.len};
 }
 
+// The next step must find what it finds in the plain runs. So the fault ends early if this step
+// needs the program: for its command, or to remove a finalizer.
+static bool lasts_on(const run_state_t *s) {
+    return s->outcome->span_end > s->step && !s->scenario->steps[s->step - 1].is_shell &&
+           !s->command_code && !s->feed.held_objects;
+}
+
+// After a fault over two steps only the end counts: the program could not see the first step.
+void explore_judge(arena_t *arena, const run_reference_t *reference,
+                   const explore_outcome_t *outcome, symptoms_t *symptoms) {
+    if (outcome->span_end > outcome->step) return;
+    run_verdict(arena, reference, &outcome->record, outcome->step, symptoms);
+    while (outcome->step && outcome->step == outcome->span_end && symptoms->len &&
+           symptoms->at[symptoms->len - 1].kind > SYMPTOM_DIFFERENT)
+        symptoms->len--;
+}
+
+static bool has_arrived(const run_state_t *s) {
+    if (!ends_span(s)) return run_has_arrived(s->reference, s->record, s->step);
+    CLEANUP(arena_done) arena_t arena = {0};
+    symptoms_t symptoms = {0};
+    explore_judge(&arena, s->reference, s->outcome, &symptoms);
+    const bool is_alike = !symptoms.len;
+    vec_done(&symptoms);
+    return is_alike;
+}
+
 static err_t end_fault(run_state_t *s, why_t *why) {
+    if (s->outcome->span_end > s->step) s->outcome->span_end = 0;
     add_line(s, true, s->program.pid ? "the watches go on" : "the program starts again");
     if (!s->program.pid) return start_program(s, 0, why);
     s->fault_at_ms = 0;
@@ -290,9 +335,12 @@ static err_t await_rest(run_state_t *s, why_t *why) {
         const rest_view_t view = view_of(s);
         switch (rest_plan(&s->scenario->times, &view)) {
         case REST_WAIT: break;
-        case REST_END_FAULT: err = end_fault(s, why); break;
+        case REST_END_FAULT:
+            if (lasts_on(s) && !s->command.pid) return ERR_OK;
+            if (!lasts_on(s)) err = end_fault(s, why);
+            break;
         case REST_COMPARE:
-            if (s->command_code || run_has_arrived(s->reference, s->record, s->step)) return ERR_OK;
+            if (s->command_code || has_arrived(s)) return ERR_OK;
             s->compared_changes = s->record->changes.len;
             break;
         case REST_REACHED: return ERR_OK;
@@ -348,6 +396,7 @@ static err_t run_command(run_state_t *s, const explore_step_t *step, why_t *why)
 static err_t arm_faults(run_state_t *s, why_t *why) {
     Explore__Fault *at_writes[FAULT_SET_MAX];
     Explore__Order order = {.arms = true, .faults = at_writes};
+    if (ends_span(s)) s->fault_at_ms = clock_monotonic_ms();
     for (size_t i = 0; i < s->faults->len; i++) {
         Explore__Fault *fault = s->faults->at[i];
         if (fault->step != s->step) continue;
@@ -357,6 +406,7 @@ static err_t arm_faults(run_state_t *s, why_t *why) {
         }
         s->faults_reached |= 1U << i;
         s->fault_at_ms = clock_monotonic_ms();
+        if (fault->spans) s->outcome->span_end = s->step + 1;
         order.expires_all = fault->kind == KIND(EXPIRED);
         if (!order.expires_all) kill_program(s);
         add_line(s, true,
@@ -463,7 +513,7 @@ static err_t take_steps(run_state_t *s, why_t *why) {
         if (s->faults_reached && s->refusals >= REFUSALS_MAX)
             outcome->remark = "a step ends with writes that were refused again and again";
         if (!err && s->reference && s->faults->len)
-            run_verdict(&s->record->arena, s->reference, s->record, s->step, &outcome->symptoms);
+            explore_judge(&s->record->arena, s->reference, outcome, &outcome->symptoms);
     }
     outcome->has_all_faults = s->faults_reached + 1 == 1U << s->faults->len;
     kill_program(s);

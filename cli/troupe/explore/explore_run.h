@@ -32,6 +32,7 @@ typedef struct {
     run_record_t record;
     symptoms_t symptoms; // the run ends at the first step that has symptoms
     size_t step;         // that step's number
+    size_t span_end;     // the second step of a fault that lasts over two; 0: there is none
     bool has_all_faults; // each was reached
     const char *remark;  // in the record's arena: what is no finding, but may be a bug; NULL: none
 } explore_outcome_t;
@@ -46,4 +47,7 @@ err_t explore_prepare(const explore_scenario_t *scenario, const explore_step_t *
 // signal has come. Call explore_outcome_done in any case.
 err_t explore_run(const explore_scenario_t *scenario, const run_reference_t *reference,
                   const fault_set_t *faults, explore_outcome_t *ret_outcome, why_t *why) MUST_USE;
+// Adds the differences of the outcome's step from the plain runs, with texts in the arena.
+void explore_judge(arena_t *arena, const run_reference_t *reference,
+                   const explore_outcome_t *outcome, symptoms_t *symptoms);
 void explore_outcome_done(explore_outcome_t *outcome);

@@ -16,6 +16,7 @@ enum {
     REPEATS_MAX = 3,     // repetitions for each run that a race ends early
     PAIRS_DEFAULT = 30,
     CAREFUL_FACTOR = 3, // a run that is to repeat a finding waits longer
+    OFFERS_PER_JOB = 3, // a job should not wait while this process makes a run
     PROGRESS_LINE_MS = 30 * 1000,
 };
 
@@ -43,6 +44,7 @@ typedef struct {
     VEC(run_result_t) results;
     VEC(cut_run_t) cut;
     size_t planned, unreached;
+    map_t spent;   // the faults that alone have a finding, or were not reached
     map_t remarks; // that were printed
     size_t remarked_runs;
     const char *last_faults; // the name of the last run with faults; NULL: none yet
@@ -58,6 +60,7 @@ static void clear_progress(void) {
 
 static void show_progress(explorer_t *e, const char *what) {
     const bool is_terminal = isatty(STDERR_FILENO);
+    if (e->options->jobs.is_job) return;
     if (!is_terminal && clock_monotonic_ms() - e->progress_ms < PROGRESS_LINE_MS) return;
     e->progress_ms = clock_monotonic_ms();
     clear_progress();
@@ -132,8 +135,7 @@ static bool is_difference(const explore_outcome_t *outcome) {
 static void judge_again(const explorer_t *e, explore_outcome_t *outcome) {
     if (!is_difference(outcome)) return;
     vec_reset(&outcome->symptoms);
-    run_verdict(&outcome->record.arena, &e->reference, &outcome->record, outcome->step,
-                &outcome->symptoms);
+    explore_judge(&outcome->record.arena, &e->reference, outcome, &outcome->symptoms);
 }
 
 static void withdraw_explained_findings(explorer_t *e) {
@@ -309,9 +311,72 @@ static err_t try_faults(explorer_t *e, const fault_set_t *faults, size_t number,
     result.is_skipped = !result.failure && !has_all_faults;
     result.duration_ms = clock_monotonic_ms() - began_ms;
     e->unreached += result.is_skipped;
+    if (result.failure || result.is_skipped) map_put(&e->spent, result.name, e);
     if (is_cut) vec_push(&e->cut, ((cut_run_t){.faults = *faults, .result = e->results.len}));
     vec_push(&e->results, result);
     return ERR_OK;
+}
+
+// ---- all runs of the plan -----------------------------------------------------------------------
+static bool has_enough(const explorer_t *e) {
+    return e->options->stops_at_first && count_findings(e);
+}
+
+// A pair with a fault that fails alone, or is never reached, can show nothing new.
+static bool is_worth_a_run(explorer_t *e, const planned_runs_t *plan, size_t run) {
+    const fault_set_t *faults = &plan->runs.at[run];
+    for (size_t i = 0; !e->options->only.len && run >= plan->basic_len && i < faults->len; i++)
+        if (map_get(&e->spent, fault_print(&e->arena, faults->at[i]))) return false;
+    return true;
+}
+
+static err_t take_answer(explorer_t *e, const planned_runs_t *plan, explore_job_answer_t answer,
+                         why_t *why) {
+    const fault_set_t *faults = &plan->runs.at[answer.run];
+    const run_result_t result = {.name = name_of(&e->arena, faults),
+                                 .duration_ms = answer.duration_ms,
+                                 .is_skipped = answer.result == JOB_UNREACHED};
+    if (answer.result == JOB_PASSED || result.is_skipped) {
+        e->unreached += result.is_skipped;
+        if (result.is_skipped) map_put(&e->spent, result.name, e);
+        vec_push(&e->results, result);
+        return ERR_OK;
+    }
+    const err_t err = try_faults(e, faults, answer.run + 1, why);
+    if (!err && answer.result == JOB_DIFFERS && !e->results.at[e->results.len - 1].failure)
+        print(arena_printf(&e->arena,
+                           "\nAnother job saw a difference with %s; a second run did not\n",
+                           result.name));
+    return err;
+}
+
+// This process also makes the runs for which a job has not answered before its exit.
+static err_t try_plan(explorer_t *e, const planned_runs_t *plan, why_t *why) {
+    const explore_jobs_t *jobs = &e->options->jobs;
+    bool *is_open = ARENA_ARRAY(&e->arena, bool, plan->runs.len + 1);
+    size_t next = 0, open = 0;
+    err_t err = ERR_OK;
+    for (explore_job_answer_t answer; !err && !has_enough(e) && (next < plan->runs.len || open);) {
+        const bool is_last = next == plan->runs.len;
+        if (is_last) explore_jobs_finish(jobs);
+        if (explore_jobs_read(jobs, is_last ? e->options->scenario.cluster->signal_fd : -1,
+                              &answer)) {
+            is_open[answer.run] = false;
+            open--;
+            err = take_answer(e, plan, answer, why);
+            continue;
+        }
+        if (is_last) break;
+        const size_t run = next++;
+        if (!is_worth_a_run(e, plan, run)) continue;
+        is_open[run] =
+            open < jobs->len * OFFERS_PER_JOB && explore_jobs_offer(jobs, run, &plan->runs.at[run]);
+        open += is_open[run];
+        if (!is_open[run]) err = try_faults(e, &plan->runs.at[run], run + 1, why);
+    }
+    for (size_t run = 0; !err && !has_enough(e) && run < plan->runs.len; run++)
+        if (is_open[run]) err = try_faults(e, &plan->runs.at[run], run + 1, why);
+    return err;
 }
 
 // The difference that has ended a run may have turned out to need no fault.
@@ -362,12 +427,18 @@ static err_t make_plan(explorer_t *e, planned_runs_t *plan, why_t *why) {
     return ERR_OK;
 }
 
-static err_t run_all(explorer_t *e, why_t *why) {
-    bool is_sound = true;
+// The last of these is a control, so that its pace is not taken for the damage of a fault.
+static err_t add_first_runs(explorer_t *e, bool *ret_is_sound, why_t *why) {
     err_t err = ERR_OK;
-    // The last of these is a control, so that its pace is not taken for the damage of a fault.
-    while (!err && is_sound && e->plain_count < PLAIN_RUNS_FIRST + !e->options->only.len)
-        err = add_plain_run(e, &is_sound, why);
+    *ret_is_sound = true;
+    while (!err && *ret_is_sound && e->plain_count < PLAIN_RUNS_FIRST + !e->options->only.len)
+        err = add_plain_run(e, ret_is_sound, why);
+    return err;
+}
+
+static err_t run_all(explorer_t *e, why_t *why) {
+    bool is_sound;
+    err_t err = add_first_runs(e, &is_sound, why);
     if (err || !is_sound) return err;
     planned_runs_t plan = {0};
     if (e->options->only.len)
@@ -375,10 +446,9 @@ static err_t run_all(explorer_t *e, why_t *why) {
     else
         err = make_plan(e, &plan, why);
     e->planned = plan.runs.len;
-    for (size_t i = 0; !err && i < plan.runs.len; i++)
-        err = try_faults(e, &plan.runs.at[i], i + 1, why);
+    if (!err) err = try_plan(e, &plan, why);
     vec_done(&plan.runs);
-    if (!err) err = repeat_cut_runs(e, why);
+    if (!err && !has_enough(e)) err = repeat_cut_runs(e, why);
     if (!err && e->options->only.len && e->unreached)
         return why_set(why, ERR_NOT_FOUND,
                        "the program did not make the write of that fault, or admission has refused "
@@ -409,7 +479,20 @@ static err_t conclude(explorer_t *e, why_t *why) {
     return fs_write(e->options->junit, out.at, out.len, why);
 }
 
+static void explorer_done(explorer_t *e) {
+    run_reference_done(&e->reference);
+    for (size_t i = 0; i < e->plain_len; i++) run_record_done(&e->plain[i]);
+    for (size_t i = 0; i < e->findings.len; i++) explore_outcome_done(&e->findings.at[i].outcome);
+    vec_done(&e->findings);
+    vec_done(&e->results);
+    vec_done(&e->cut);
+    map_done(&e->remarks);
+    arena_done(&e->arena);
+    map_done(&e->spent);
+}
+
 err_t explorer_run(const explorer_options_t *options, size_t *ret_findings, why_t *why) {
+    CLEANUP(explorer_done)
     explorer_t e = {.options = options,
                     .careful = options->scenario,
                     .began_ms = clock_monotonic_ms(),
@@ -424,13 +507,27 @@ err_t explorer_run(const explorer_options_t *options, size_t *ret_findings, why_
     }
     const err_t written = conclude(&e, err ? NULL : why);
     *ret_findings = count_findings(&e);
-    run_reference_done(&e.reference);
-    for (size_t i = 0; i < e.plain_len; i++) run_record_done(&e.plain[i]);
-    for (size_t i = 0; i < e.findings.len; i++) explore_outcome_done(&e.findings.at[i].outcome);
-    vec_done(&e.findings);
-    vec_done(&e.results);
-    vec_done(&e.cut);
-    map_done(&e.remarks);
-    arena_done(&e.arena);
     return err ? err : written;
+}
+
+err_t explorer_serve(const explorer_options_t *options, why_t *why) {
+    CLEANUP(explorer_done) explorer_t e = {.options = options};
+    explore_job_answer_t answer;
+    fault_set_t faults;
+    bool is_sound;
+    err_t err = add_first_runs(&e, &is_sound, why);
+    if (!err && !is_sound) return why_set(why, ERR_CONFLICT, "a run without faults has failed");
+    while (!err && explore_jobs_take(&options->jobs, options->scenario.cluster->signal_fd, &e.arena,
+                                     &answer.run, &faults)) {
+        CLEANUP(explore_outcome_done) explore_outcome_t outcome;
+        const int64_t began_ms = clock_monotonic_ms();
+        err = explore_run(&options->scenario, &e.reference, &faults, &outcome, why);
+        answer.duration_ms = clock_monotonic_ms() - began_ms;
+        answer.result = outcome.symptoms.len     ? JOB_DIFFERS
+                        : outcome.remark         ? JOB_WARNED
+                        : outcome.has_all_faults ? JOB_PASSED
+                                                 : JOB_UNREACHED;
+        if (!err) explore_jobs_answer(&options->jobs, answer);
+    }
+    return err;
 }

@@ -6,15 +6,17 @@
 
 #define KIND(name) EXPLORE__FAULT__KIND__##name
 
-enum { PAIR_SEED = 1, DRAWS_PER_PAIR = 20 };
+enum { PAIR_SEED = 1, DRAWS_PER_PAIR = 100 };
 
 static const char *const kind_names[] = {[KIND(LOST)] = "lost",         [KIND(LATE)] = "late",
                                          [KIND(EXPIRED)] = "expired",   [KIND(KILL)] = "kill",
-                                         [KIND(CONFLICT)] = "conflict", [KIND(BEHIND)] = "behind"};
+                                         [KIND(CONFLICT)] = "conflict", [KIND(BEHIND)] = "behind",
+                                         [KIND(REFUSED)] = "refused",   [KIND(CRASH)] = "crash"};
 
 // ---- texts --------------------------------------------------------------------------------------
 
 const char *fault_print(arena_t *arena, const Explore__Fault *f) {
+    if (f->spans) return arena_printf(arena, "%s:%u-%u", kind_names[f->kind], f->step, f->step + 1);
     if (!*f->verb) return arena_printf(arena, "%s:%u", kind_names[f->kind], f->step);
     return arena_printf(arena, "%s:%u:%s:%s:%u%s%s", kind_names[f->kind], f->step, f->verb,
                         f->resource, f->nth, *f->name ? ":" : "", f->name);
@@ -22,12 +24,16 @@ const char *fault_print(arena_t *arena, const Explore__Fault *f) {
 
 static bool parse_parts(char *rest, size_t steps, Explore__Fault *f) {
     const char *name = strsep(&rest, ":");
-    int64_t step, nth;
+    char *last = strsep(&rest, ":");
+    const char *first = strsep(&last, "-");
+    int64_t step, nth, next;
     size_t kind = 0;
     while (kind < LENGTH_OF(kind_names) && !streq(kind_names[kind], name)) kind++;
-    if (kind == LENGTH_OF(kind_names) ||
-        !number_parse(strsep(&rest, ":"), 0, (int64_t)steps, &step))
+    if (kind == LENGTH_OF(kind_names) || !number_parse(first, 0, (int64_t)steps, &step) ||
+        (last &&
+         (rest || step == (int64_t)steps || !number_parse(last, step + 1, step + 1, &next))))
         return false;
+    f->spans = last != NULL;
     f->kind = (Explore__Fault__Kind)kind;
     f->step = (uint32_t)step;
     if (!rest) return step && (f->kind == KIND(KILL) || f->kind == KIND(EXPIRED));
@@ -105,6 +111,8 @@ static void add_write(arena_t *arena, planned_runs_t *plan, const run_record_t *
                       const Explore__Write *write, Explore__Fault place) {
     add_run(arena, plan, place, FAULT_BIT(LOST));
     add_run(arena, plan, place, FAULT_BIT(KILL));
+    add_run(arena, plan, place, FAULT_BIT(REFUSED));
+    add_run(arena, plan, place, FAULT_BIT(CRASH));
     if (write->has_precondition) add_run(arena, plan, place, FAULT_BIT(CONFLICT));
     if (run->lists_any_version && write->revision) add_run(arena, plan, place, FAULT_BIT(BEHIND));
     if (!is_watched(run, write->resource)) return;
@@ -152,14 +160,16 @@ static bool is_new_pair(const planned_runs_t *plan, const fault_set_t *pair) {
     return true;
 }
 
-// Faults of one step are more likely to act together.
+// Each step ends with the objects of the plain runs. So faults of different steps would only show
+// what each shows alone.
 static void add_pairs(planned_runs_t *plan, size_t pairs) {
     rng_t rng;
     rng_init(&rng, PAIR_SEED);
     for (size_t draws = 0; plan->basic_len && draws < pairs * DRAWS_PER_PAIR; draws++) {
         const size_t a = rng_below(&rng, plan->basic_len), b = rng_below(&rng, plan->basic_len);
         const fault_set_t pair = {{plan->runs.at[a].at[0], plan->runs.at[b].at[0]}, 2};
-        const bool is_near = pair.at[0]->step == pair.at[1]->step || !rng_below(&rng, 4);
+        const bool is_near =
+            pair.at[0]->step == pair.at[1]->step && !pair.at[0]->spans && !pair.at[1]->spans;
         if (a < b && plan->runs.at[a].len == 1 && plan->runs.at[b].len == 1 && is_near &&
             is_new_pair(plan, &pair))
             vec_push(&plan->runs, pair);
@@ -170,10 +180,12 @@ static void add_pairs(planned_runs_t *plan, size_t pairs) {
 void fault_plan(arena_t *arena, const run_reference_t *reference, size_t pairs,
                 planned_runs_t *plan) {
     Explore__Fault place = EXPLORE__FAULT__INIT;
-    for (place.step = 1; place.step + 1 < reference->steps_len; place.step++) {
-        add_run(arena, plan, place, FAULT_BIT(KILL));
-        if (reference->runs->watched.len) add_run(arena, plan, place, FAULT_BIT(EXPIRED));
-    }
+    for (size_t spans = 0; spans < 2; spans++)
+        for (place.step = 1; place.step + 1 + spans < reference->steps_len; place.step++) {
+            place.spans = spans > 0;
+            add_run(arena, plan, place, FAULT_BIT(KILL));
+            if (reference->runs->watched.len) add_run(arena, plan, place, FAULT_BIT(EXPIRED));
+        }
     add_writes(arena, reference, plan);
     plan->basic_len = plan->runs.len;
     add_pairs(plan, pairs);

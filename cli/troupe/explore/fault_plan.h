@@ -1,7 +1,7 @@
 // fault_plan - chooses the faults of each run from the writes of the plain runs. Pure.
 //
 // As a text, a fault is KIND:STEP:VERB:RESOURCE:NTH, with :NAME for the writes of one object.
-// KIND:STEP is a fault at the step itself.
+// KIND:STEP is a fault at the step itself, and KIND:STEP-NEXT one that lasts over two steps.
 #pragma once
 #include "cli/troupe/explore/run_verdict.h"
 
@@ -18,8 +18,9 @@ typedef struct {
     size_t basic_len; // the first runs: one fault, or two at the same write
 } planned_runs_t;
 
-// Adds all basic runs, and then `pairs` runs with faults at two places, drawn by a fixed seed.
-// Early writes of each sort come first, so a short plan covers all sorts. Faults are in the arena.
+// Adds all basic runs, and then `pairs` runs with faults at two places of a step, drawn by a fixed
+// seed. Early writes of each sort come first, so a short plan covers all sorts. Faults are in the
+// arena.
 void fault_plan(arena_t *arena, const run_reference_t *reference, size_t pairs,
                 planned_runs_t *plan);
 

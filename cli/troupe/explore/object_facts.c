@@ -50,6 +50,12 @@ bool object_facts_ignore(object_ignores_t ignores, const kind_t *kind) {
            is_among(ignores.at, ignores.len, kind->plural);
 }
 
+bool object_facts_ignore_annotations(object_ignores_t ignores, const char *resource) {
+    CLEANUP(free_charp) char *rule = str_printf("%s:metadata.annotations", resource);
+    return is_among(ignores.at, ignores.len, resource) || is_among(ignores.at, ignores.len, rule) ||
+           is_among(ignores.at, ignores.len, "*:metadata.annotations");
+}
+
 static bool names_path(const facts_walk_t *w, const char *const *rules, size_t len) {
     for (size_t i = 0; i < len; i++) {
         const char *colon = strchr(rules[i], ':');

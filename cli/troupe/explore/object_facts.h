@@ -35,6 +35,7 @@ typedef struct {
 
 // Returns true for a resource whose objects are not compared at all.
 bool object_facts_ignore(object_ignores_t ignores, const kind_t *kind);
+bool object_facts_ignore_annotations(object_ignores_t ignores, const char *resource);
 // The result is in the arena, and shares nothing with the tree.
 const object_facts_t *object_facts_of(arena_t *arena, const char *resource, const node_t *object,
                                       object_ignores_t ignores);

@@ -10,6 +10,8 @@
 typedef struct {
     const char *key;              // in the store
     const object_facts_t *object; // NULL: it is deleted
+    const object_facts_t *before; // NULL: it is new
+    int64_t revision;
 } run_change_t;
 
 typedef struct {
@@ -21,7 +23,8 @@ typedef struct {
     size_t step;
     const Explore__Write *write; // NULL: the line has a text
     const char *text;
-    bool is_fault; // the text describes a fault
+    bool is_fault;  // the text describes a fault
+    bool is_output; // the program has printed it
 } run_line_t;
 
 typedef struct {

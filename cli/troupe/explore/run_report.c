@@ -3,6 +3,7 @@
 #include "runtime/format/xml.h"
 
 enum { LINES_BEFORE_FAULT = 2, LINES_AFTER_FAULT = 5, CONCERNED_MAX = 6, SYMPTOMS_SHOWN = 6 };
+enum { FIELDS_SHOWN = 4, OUTPUT_BEFORE_FAULT = 3, OUTPUT_AFTER_FAULT = 6 };
 
 // ---- the story ----------------------------------------------------------------------------------
 static const struct {
@@ -14,6 +15,8 @@ static const struct {
     {FAULT_BIT(LATE), "from here on the watches of this resource are late"},
     {FAULT_BIT(EXPIRED), "from here on the watches of this resource are late, and then expire"},
     {FAULT_BIT(KILL), "the write is stored, and the program is killed before the answer"},
+    {FAULT_BIT(REFUSED), "the write is not stored, and the program gets 500"},
+    {FAULT_BIT(CRASH), "the program is killed, and the write is not stored"},
     {FAULT_BIT(BEHIND), "the server that is behind has not seen this write"},
 };
 
@@ -21,12 +24,48 @@ static bool is_fault(const run_line_t *line) {
     return line->write ? line->write->faults != 0 : line->is_fault;
 }
 
+// Looks for a fault in the step of line `at`, within `reach` lines of that line's sort: output, or
+// all others. `direction` is 1 or -1.
+static bool finds_fault(const run_record_t *run, size_t at, int direction, size_t reach) {
+    const run_line_t *from = &run->story.at[at];
+    for (size_t i = at; i < run->story.len && run->story.at[i].step == from->step;
+         i += (size_t)direction) {
+        if (run->story.at[i].is_output == from->is_output && !reach--) return false;
+        if (is_fault(&run->story.at[i])) return true;
+    }
+    return false;
+}
+
 static bool is_near_fault(const run_record_t *run, size_t at) {
-    const size_t first = at > LINES_AFTER_FAULT ? at - LINES_AFTER_FAULT : 0;
-    for (size_t i = first; i <= at + LINES_BEFORE_FAULT && i < run->story.len; i++)
-        if (is_fault(&run->story.at[i]) && run->story.at[i].step == run->story.at[at].step)
+    const bool is_output = run->story.at[at].is_output;
+    return finds_fault(run, at, -1, is_output ? OUTPUT_AFTER_FAULT : LINES_AFTER_FAULT + 1) ||
+           finds_fault(run, at, 1, is_output ? OUTPUT_BEFORE_FAULT : LINES_BEFORE_FAULT + 1);
+}
+
+static bool has_fact(const object_facts_t *object, const object_fact_t *fact) {
+    for (size_t i = 0; i < object->facts_len; i++)
+        if (streq(object->facts[i].path, fact->path) && streq(object->facts[i].value, fact->value))
             return true;
     return false;
+}
+
+static void find_fields(const object_facts_t *object, const object_facts_t *other, map_t *paths) {
+    for (const object_fact_t *f = object->facts; f < object->facts + object->facts_len; f++)
+        if (!object_path_is_named(f->path) && !has_fact(other, f)) map_put(paths, f->path, paths);
+}
+
+// Prints the fields that an update has changed.
+static void print_fields(text_t *out, const run_record_t *run, int64_t revision) {
+    CLEANUP(map_done) map_t paths = {.borrows_keys = true};
+    for (const run_change_t *c = run->changes.at; c < run->changes.at + run->changes.len; c++) {
+        if (c->revision != revision || !c->object || !c->before) continue;
+        find_fields(c->object, c->before, &paths);
+        find_fields(c->before, c->object, &paths);
+    }
+    const char **sorted = map_sorted_keys(&paths);
+    for (size_t i = 0; i < map_len(&paths) && i <= FIELDS_SHOWN; i++)
+        text_addf(out, "%s%s", i ? ", " : ": ", i < FIELDS_SHOWN ? sorted[i] : "…");
+    free((void *)sorted);
 }
 
 static bool is_repeated(const run_line_t *line, const run_line_t *next) {
@@ -36,11 +75,13 @@ static bool is_repeated(const run_line_t *line, const run_line_t *next) {
            streq(a->namespace_, b->namespace_) && streq(a->name, b->name);
 }
 
-static void print_write(text_t *out, const Explore__Write *w, size_t times) {
+static void print_write(text_t *out, const run_record_t *run, const Explore__Write *w,
+                        size_t times) {
     text_addf(out, "        %s %s %s%s%s", w->verb, w->resource, w->namespace_,
               *w->namespace_ && *w->name ? "/" : "", w->name);
     if (w->code) text_addf(out, ": %d", w->code);
     if (!w->code && !w->is_change) text_add(out, ": no change");
+    if (w->is_change) print_fields(out, run, w->revision);
     if (times > 1) text_addf(out, " (%zu times)", times);
     text_addc(out, '\n');
     for (size_t i = 0; i < LENGTH_OF(fault_texts); i++)
@@ -69,6 +110,7 @@ void run_report_story(text_t *out, const run_record_t *run, const symptom_t *fir
         const run_line_t *line = &run->story.at[i];
         const Explore__Write *write = line->write;
         times = 1;
+        if (line->is_output && !is_near_fault(run, i)) continue;
         while (write && i + times < run->story.len && is_repeated(line, line + times)) times++;
         if (write && !is_near_fault(run, i) &&
             (i + times <= concerned || !write->is_change ||
@@ -78,7 +120,9 @@ void run_report_story(text_t *out, const run_record_t *run, const symptom_t *fir
         }
         print_skipped(out, &skipped);
         if (write)
-            print_write(out, write, times);
+            print_write(out, run, write, times);
+        else if (line->is_output)
+            text_addf(out, "        > %s\n", line->text);
         else
             text_addf(out, "%s%s\n", line->is_fault ? "      ! " : "    ", line->text);
     }

@@ -2,8 +2,8 @@
 #pragma once
 #include "cli/troupe/explore/run_verdict.h"
 
-// Prints the steps and the faults, the writes around each fault, and those that concern the first
-// symptom. Other writes are counted.
+// Prints the steps and the faults, the writes and the program's output around each fault, and the
+// writes that concern the first symptom. Other writes are counted.
 void run_report_story(text_t *out, const run_record_t *run, const symptom_t *first);
 // Prints the first symptoms, each in an indented line.
 void run_report_symptoms(text_t *out, const symptoms_t *symptoms);

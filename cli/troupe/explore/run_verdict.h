@@ -7,7 +7,8 @@
 // The most serious first.
 typedef enum {
     SYMPTOM_RESTLESS,
-    SYMPTOM_COMMAND, // a step or the check has failed
+    SYMPTOM_OVERWRITTEN, // a write has removed another client's change
+    SYMPTOM_COMMAND,     // a step or the check has failed
     SYMPTOM_SURPLUS,
     SYMPTOM_MISSING,
     SYMPTOM_DIFFERENT,

@@ -52,6 +52,23 @@ check_text "a conflict that admission prevents does not pass" 'a fault was not r
 check_text "a new process need not wait for the old one's Lease" '^0 findings' "$(user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s \
     --apply widget.yaml --fault kill:1 -- sh -c 'timeout 100 python3 widgets.py leader; true' 2>&1)"
 
+# ---- operators/machines.py ----------------------------------------------------------------------------------------
+# shellcheck disable=SC2016
+machines() { # BUG OPTION…
+    user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s --run ': > cloud.$TROUPE_EXPLORE_JOB' --apply widget.yaml \
+        --delete widget.yaml --apply paused.yaml --check '[ -z "$(sort cloud.$TROUPE_EXPLORE_JOB | uniq -d)" ]' "${@:2}" -- python3 machines.py "$1" 2>&1 | tr '\n' ' '
+}
+declare -A shown=([ignores]='configmaps default/demo: 0 at rest' [repeats]='check .*exit code 1.*> orders a machine'
+    [blind]='an update without a resourceVersion.*update configmaps default/demo: data.ready' [mistakes]='firstPaused.*--fault=(kill|expired):3-4')
+if [ -n "${EXPLORE_QUICK:-}" ]; then
+    check_text "an update without a resourceVersion is found" "${shown[blind]}" "$(machines blind --fault conflict:2:update:configmaps:1:demo)"
+else
+    for bug in "${!shown[@]}"; do
+        check_text "$bug: it is found, and that ends the search" "${shown[$bug]}.* 1 finding in" "$(machines "$bug" --jobs 4 --fail-fast)"
+    done
+    check_text "the corrected form has no finding" ' 0 findings in' "$(machines none --jobs 4)"
+fi
+
 # shellcheck disable=SC2086
 if [ -n "${EXPLORE_QUICK:-}" ]; then
     for bug in intermediate stale; do
@@ -61,7 +78,7 @@ if [ -n "${EXPLORE_QUICK:-}" ]; then
 else
     for bug in "${!steps[@]}"; do # they mostly wait, so they run side by side
         {
-            explore "$bug" ${steps[$bug]} --runs 45 --junit "$bug.xml" > "$bug.said"
+            explore "$bug" ${steps[$bug]} --runs 60 --junit "$bug.xml" > "$bug.said"
             line=$(awk -v wanted="${symptom[$bug]//\\\*/.}" '$0 ~ wanted { found = 1 } found && /--fault=/ { print; exit }' "$bug.said")
             for _ in {1..10}; do user sh -c "$line" 2>&1 | grep -m 1 -E "${symptom[$bug]}"; done > "$bug.repeated"
         } &
@@ -77,7 +94,7 @@ else
     check_text "a race that needs no fault is no finding" 'Finding 1, .*Finding 1 is withdrawn.* 0 findings .* exit 0' "$(explore racy --apply widget.yaml --runs 3 | tr '\n' ' ')"
     check_text "damage outside the cluster does not pass" 'all runs without faults differ: .*winner.* exit 1' "$(explore leaky --apply widget.yaml --runs 20 | tr '\n' ' ')"
     began=$(now_ms)
-    check_text "the right operator has no finding" '^0 findings in 103 runs' "$(explore none ${steps[stale]} --apply paused.yaml --runs 100)"
+    check_text "the right operator has no finding" '^0 findings in 103 runs' "$(explore none ${steps[stale]} --apply paused.yaml --runs 100 --jobs 4)"
     note "100 runs: $((($(now_ms) - began) / 1000)) s"
 fi
 check_empty "nothing is left" leftovers

@@ -194,9 +194,11 @@ Test(fault_plan, each_write_gets_the_faults_that_can_hit_it)
     cr_expect_str_eq(
         text_str(&names),
         " kill:1 expired:1 lost:1:patch:widgets:1:a kill:1:patch:widgets:1:a"
+        " refused:1:patch:widgets:1:a crash:1:patch:widgets:1:a"
         " conflict:1:patch:widgets:1:a late:1:patch:widgets:1:a"
         " expired:1:patch:widgets:1:a lost:1:patch:widgets:1:a+late:1:patch:widgets:1:a"
-        " lost:1:patch:secrets:1 kill:1:patch:secrets:1");
+        " lost:1:patch:secrets:1 kill:1:patch:secrets:1"
+        " refused:1:patch:secrets:1 crash:1:patch:secrets:1");
     cr_expect_eq(plan.runs.len, plan.basic_len + 2);
     vec_done(&plan.runs);
     run_reference_done(&reference);
@@ -205,11 +207,19 @@ Test(fault_plan, each_write_gets_the_faults_that_can_hit_it)
 
 Test(fault_plan, a_printed_fault_is_read_back)
 {
-    static const char *const right[] = {"kill:2", "lost:0:create:pods:3",
+    static const char *const right[] = {"kill:2", "expired:1-2", "lost:0:create:pods:3",
                                         "late:1:patch:roles/status:1:system:a"};
-    static const char *const wrong[] = {
-        "",       "rain:1", "kill:3",        "lost:1",
-        "kill:0", "kill",   "lost:1:create", "lost:1:create:pods:0"};
+    static const char *const wrong[] = {"",
+                                        "rain:1",
+                                        "kill:3",
+                                        "lost:1",
+                                        "kill:0",
+                                        "kill:2-3",
+                                        "kill:1-1",
+                                        "lost:1-2:create:pods:1",
+                                        "kill",
+                                        "lost:1:create",
+                                        "lost:1:create:pods:0"};
     CLEANUP(arena_done) arena_t arena = {0};
     Explore__Fault *fault;
     for (size_t i = 0; i < LENGTH_OF(right); i++) {
