@@ -22,6 +22,7 @@
 #include "runtime/base/log.h"
 #include "runtime/client/catch_up.h"
 #include "runtime/client/election.h"
+#include "runtime/client/records.h"
 
 enum {
     TAG_ELECTION = 1,
@@ -42,7 +43,7 @@ enum {
     TAG_INJECT, // + index of the first hit
     TICK_MS = 50,
     STATUS_EVERY_MS = 1000,
-    LOOK_EVERY_MS = 500,     // at actors, nodes, addresses
+    LOOK_EVERY_MS = 500,     // at actors and nodes
     STEADY_WITHIN_MS = 1500, // an answer this old is still one
     STRIKE_WITHIN_MS = 5000, // its targets may be away just now
     ANNOUNCE_MS = 500,       // at most: the store may be what is struck already
@@ -129,46 +130,35 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
             return false;
         if (!streq(check->type, "HTTP")) continue;
         *ret_what = arena_printf(actor_arena(self->me), "%s does not answer", check->address);
-        if (!r->looks_ok_ms[i] || now_ms - r->looks_ok_ms[i] > STEADY_WITHIN_MS) return false;
-        if (r->looks_ok_ms[i] < as_of_ms) as_of_ms = r->looks_ok_ms[i];
+        const int64_t answered_ms = r->addresses[i].monitor.answered_ms;
+        if (!answered_ms || now_ms - answered_ms > STEADY_WITHIN_MS) return false;
+        if (answered_ms < as_of_ms) as_of_ms = answered_ms;
     }
     *ret_as_of_ms = as_of_ms;
     return true;
 }
 
-static void look_over(chaos_t *self, size_t i) {
+static void request_addresses(chaos_t *self) {
     run_t *r = self->run;
-    http_look_t *look = &r->looks[i];
-    if (look->fd >= 0) actor_unwatch_fd(self->me, look->fd);
-    if (look->ok)
-        r->looks_ok_ms[i] = actor_now_ms(self->me);
-    else if (r->phase != RUN_PREPARE)
-        run_error(r, r->spec->spec->steadystate[i]->address, "no answer");
-    http_look_close(look);
+    for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) {
+        url_monitor_t *monitor = &r->addresses[i].monitor;
+        if (monitor->ip) url_monitor_step(monitor, self->me);
+        for (url_result_t result; url_monitor_next(monitor, &result);) run_requested(r, i, &result);
+    }
 }
 
-static void look_at_addresses(chaos_t *self) {
-    const Experiments__ExperimentSpec *spec = self->run->spec->spec;
-    for (size_t i = 0; i < spec->n_steadystate; i++) {
-        http_look_t *look = &self->run->looks[i];
-        if (!streq(spec->steadystate[i]->type, "HTTP")) continue;
-        if (look->fd >= 0 && actor_now_ms(self->me) - look->begun_ms < ASK_MS) continue;
-        if (look->fd >= 0) look_over(self, i);
-        if (http_look_start(look, spec->steadystate[i]->address, actor_now_ms(self->me)))
-            actor_watch_fd(self->me, look->fd, http_look_events(look));
-    }
+// A request that hangs belongs to the run. So that ends only when those of the faults have results.
+static bool has_open_requests(const chaos_t *self) {
+    const run_t *r = self->run;
+    for (size_t i = 0; i < r->spec->spec->n_steadystate; i++)
+        if (url_monitor_waits_since(&r->addresses[i].monitor) < r->phase_ms) return true;
+    return false;
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
     chaos_t *self = actor_state(me);
-    for (size_t i = 0; self->run && i < self->run->spec->spec->n_steadystate; i++) {
-        http_look_t *look = &self->run->looks[i];
-        if (look->fd != fd) continue;
-        if (http_look_on_fd(look))
-            look_over(self, i);
-        else
-            actor_watch_fd(me, fd, http_look_events(look));
-    }
+    for (size_t i = 0; self->run && i < self->run->spec->spec->n_steadystate; i++)
+        url_monitor_on_fd(&self->run->addresses[i].monitor, me, fd);
 }
 
 // ---- striking -----------------------------------------------------------------------------------
@@ -224,23 +214,37 @@ static err_t announce_actors(chaos_t *self, const Experiments__ExperimentFault *
     return ERR_OK;
 }
 
+// A fault of pods ends with the experiment's duration at the latest, also if no actor clears it.
 static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
-                           const Actor__FaultRule *rule, why_t *why) {
+                           Actor__FaultRule *rule, why_t *why) {
     run_t *r = self->run;
     arena_t *arena = actor_arena(self->me);
-    const record_t **pods = ARENA_ARRAY(arena, const record_t *, f->n_targets);
-    const uint64_t draw = (uint64_t)r->spec->spec->seed * STRIKES_MAX + r->next;
-    for (size_t i = 0; i < f->n_targets; i++) {
-        pods[i] = strike_pod(informer_all(self->workloads.pods), f->targets[i], draw);
-        if (!pods[i])
-            return why_set(why, ERR_NOT_FOUND, "no running pod matches \"%s\"", f->targets[i]);
+    const records_t pods = informer_all(self->workloads.pods);
+    const int64_t now_ms = actor_now_ms(self->me), left_ms = r->began_ms + r->schedule.duration_ms - now_ms;
+    pod_strikes_t *all = ARENA_ARRAY(arena, pod_strikes_t, f->n_targets);
+    pod_strikes_view_t view = {.rule = rule,
+                               .pods = records_objects(arena, pods),
+                               .pods_len = pods.len,
+                               .draw = (uint64_t)r->spec->spec->seed * STRIKES_MAX + r->next};
+    size_t hits = r->hits.len;
+    if (rule->for_ms > FAULT_FOR_MAX_MS) rule->for_ms = FAULT_FOR_MAX_MS;
+    if (rule->for_ms && left_ms < rule->for_ms) rule->for_ms = left_ms < 1 ? 1 : (uint32_t)left_ms;
+    for (; view.number < f->n_targets; view.number++) {
+        view.target = f->targets[view.number];
+        const err_t err = pod_strikes_plan(arena, &view, &all[view.number], why);
+        if (err) return err;
+        hits += all[view.number].len;
     }
-    for (size_t i = 0; i < f->n_targets; i++) {
-        hit_t *hit = run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pods[i]->key),
-                                  actor_now_ms(self->me));
-        hit->order = blob_from(pods[i]->uid, strlen(pods[i]->uid) + 1);
-        workloads_note_owner(&self->workloads, pods[i], hit);
-    }
+    if (hits > RUN_HITS_MAX)
+        return why_set(why, ERR_EXHAUSTED, "an experiment can hit pods %d times", RUN_HITS_MAX);
+    for (size_t i = 0; i < f->n_targets; i++)
+        for (const pod_strike_t *one = all[i].at; one < all[i].at + all[i].len; one++) {
+            const record_t *pod = informer_get(self->workloads.pods, one->pod->metadata->namespace_,
+                                               one->pod->metadata->name);
+            hit_t *hit = run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pod->key), now_ms);
+            hit->order = one->order ? msg_blob(&one->order->base) : blob_from(pod->uid, strlen(pod->uid) + 1);
+            workloads_note_owner(&self->workloads, pod, hit);
+        }
     return ERR_OK;
 }
 
@@ -265,33 +269,12 @@ static void kill_pod(chaos_t *self, const hit_t *hit, uint64_t tag) {
     const char *ns = strsep(&name, "/");
     const api_delete_options_t options = {.uid = (const char *)blob_bytes(hit->order).at,
                                           .has_grace = true,
-                                          .grace_seconds = RUN_POD_GRACE_S};
+                                          .grace_seconds = POD_STRIKES_GRACE_S};
     api_delete(self->me, &pod_kind, ns, name, &options, tag);
 }
 
-static bool is_loss(const hit_t *hit) {
+static bool lasts_in_pod(const hit_t *hit) {
     return has_prefix(hit->target, EXPERIMENT_PODS) && !streq(hit->action, "kill");
-}
-
-// The fault cannot be cleared, so it ends with the experiment's duration at the latest.
-static void cut_pod(chaos_t *self, hit_t *hit, uint64_t tag) {
-    enum { PER_MILLE = 1000 };
-    const run_t *r = self->run;
-    const Experiments__ExperimentFault *f = r->spec->spec->faults[r->schedule.at[hit->number - 1].fault];
-    const int64_t left_ms = r->schedule.duration_ms - hit->at_ms;
-    const bool loses_all = streq(f->action, "partition") || !f->has_probability;
-    char *name = arena_strdup(actor_arena(self->me), hit->target + strlen(EXPERIMENT_PODS));
-    Api__PacketLoss loss = API__PACKET_LOSS__INIT;
-    Api__PodExec order = API__POD_EXEC__INIT;
-    loss.per_mille = loses_all ? PER_MILLE : 1 + (uint32_t)(f->probability * (PER_MILLE - 1));
-    if (left_ms < hit->for_ms) hit->for_ms = left_ms < 1 ? 1 : left_ms;
-    hit->end_ms = hit->set_ms + hit->for_ms;
-    loss.for_ms = (uint32_t)hit->for_ms;
-    loss.only_incoming = f->oneway;
-    order.namespace_ = strsep(&name, "/");
-    order.pod = name;
-    order.loss = &loss;
-    actor_open(self->me, API_SERVER, &order.base, 1, tag);
 }
 
 // Makes the strikes that are announced.
@@ -306,8 +289,11 @@ static void give_orders(chaos_t *self) {
         if (hit->watched) actor_monitor(self->me, hit->watched);
         if (!hit->order) continue;
         const uint64_t tag = tag_of_run(self, TAG_INJECT + r->given);
-        if (is_loss(hit))
-            cut_pod(self, hit, tag);
+        if (lasts_in_pod(hit))
+            actor_open(self->me, API_SERVER,
+                       msg_unpack_own(actor_arena(self->me), &api__pod_exec__descriptor,
+                                      blob_bytes(hit->order)),
+                       1, tag);
         else if (has_prefix(hit->target, EXPERIMENT_PODS))
             kill_pod(self, hit, tag);
         else
@@ -376,7 +362,14 @@ static void enter(chaos_t *self, run_phase_t phase) {
 
 static void prepare(chaos_t *self, bool steady, const char *what) {
     run_t *r = self->run;
-    if (steady) {
+    const char *unused = schedule_find_unused(r->spec->spec, &r->schedule);
+    if (unused) {
+        run_fail(r, arena_printf(&r->arena,
+                                 "fault %s would never be made: it lies after the duration, or "
+                                 "after the first %d strikes",
+                                 unused, STRIKES_MAX));
+        enter(self, RUN_OVER);
+    } else if (steady) {
         // With a full second, for startTime says no more: a successor counts from there.
         int64_t wall_ms = actor_wall_ms(self->me);
         r->started_wall_ms = (wall_ms + 999) / 1000 * 1000;
@@ -404,7 +397,7 @@ static void recover(chaos_t *self, bool steady, const char *what) {
         what = "a watch lags behind";
         done = false;
     }
-    if (has_settled(self, done)) {
+    if (has_settled(self, done) && !has_open_requests(self)) {
         ledger_wanted(&r->ledger, true, "");
         enter(self, RUN_OVER);
     } else if (!done && actor_now_ms(self->me) - r->phase_ms > r->schedule.recovery_ms) {
@@ -417,7 +410,6 @@ static void look_around(chaos_t *self) {
     int64_t now_ms = actor_now_ms(self->me);
     if (now_ms - self->looks_ms < LOOK_EVERY_MS) return;
     self->looks_ms = now_ms;
-    look_at_addresses(self);
     if (world_is_synced(self))
         ledger_capacity(&self->run->ledger, informer_all(self->nodes),
                         informer_all(self->workloads.pods));
@@ -452,7 +444,7 @@ static void write_status(chaos_t *self) {
 
 static void end_run(chaos_t *self) {
     for (size_t i = 0; i < self->run->spec->spec->n_steadystate; i++)
-        if (self->run->looks[i].fd >= 0) actor_unwatch_fd(self->me, self->run->looks[i].fd);
+        url_monitor_stop(&self->run->addresses[i].monitor, self->me);
     for (size_t i = 0; i < self->run->hits.len; i++)
         if (self->run->hits.at[i].watched) actor_demonitor(self->me, self->run->hits.at[i].watched);
     if (!self->asked_clear) ask_clear(self);
@@ -483,6 +475,7 @@ static void advance(chaos_t *self) {
     int64_t elapsed_ms = actor_now_ms(self->me) - r->began_ms;
     witness_turn(&self->witness, self->me, true);
     look_around(self);
+    request_addresses(self);
     bool steady = is_steady(self, &self->steady_ms, &what);
     if (r->phase == RUN_PREPARE) {
         prepare(self, steady, what);
@@ -645,7 +638,7 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
     const bool is_refused = has_prefix(hit->target, EXPERIMENT_PODS) && failure.status &&
                             !failure.is_unknown && failure.err != ERR_NOT_FOUND &&
                             failure.err != ERR_CONFLICT && failure.err != ERR_UNAVAILABLE;
-    (is_loss(hit) || is_refused ? run_ended_for_pod : run_answered)(r, tag - TAG_INJECT,
+    (lasts_in_pod(hit) || is_refused ? run_ended_for_pod : run_answered)(r, tag - TAG_INJECT,
                                                                     failure.why);
 }
 

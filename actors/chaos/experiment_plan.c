@@ -66,24 +66,13 @@ bool strike_rule(arena_t *arena, const char *experiment, const Experiments__Expe
     return true;
 }
 
-static bool is_running(const Core__Pod *pod) {
-    return !pod->metadata->deletiontimestamp && pod->status &&
-           streq(or_empty(pod->status->phase), "Running");
-}
-
-// The highest hash wins, so the order of the cache does not count.
-const record_t *strike_pod(records_t pods, const char *target, uint64_t draw) {
-    const record_t *chosen = NULL;
-    uint64_t highest = 0;
-    for (size_t i = 0; i < pods.len; i++) {
-        const record_t *pod = pods.at[i];
-        if (!pattern_matches(target + strlen(EXPERIMENT_PODS), pod->key) ||
-            !is_running(RECORD_AS(Core__Pod, pod)))
-            continue;
-        const uint64_t hash = hash_number(hash_fnv64a(pod->key, strlen(pod->key)) ^ draw);
-        if (!chosen || hash > highest) chosen = pod, highest = hash;
+const char *schedule_find_unused(const Experiments__ExperimentSpec *spec, const schedule_t *schedule) {
+    for (size_t i = 0; i < spec->n_faults; i++) {
+        size_t k = 0;
+        while (k < schedule->len && schedule->at[k].fault != i) k++;
+        if (k == schedule->len) return or_empty(spec->faults[i]->name);
     }
-    return chosen;
+    return NULL;
 }
 
 // ---- judged -------------------------------------------------------------------------------------

@@ -32,8 +32,8 @@ void schedule_plan(arena_t *arena, const Experiments__ExperimentSpec *spec, sche
 // The rule of a fault, named after the experiment. False: its action is no fault.
 bool strike_rule(arena_t *arena, const char *experiment, const Experiments__ExperimentFault *fault,
                  size_t serial, Actor__FaultRule *ret_rule);
-// Draws one of the running pods that a target with EXPERIMENT_PODS names. NULL: there is none.
-const record_t *strike_pod(records_t pods, const char *target, uint64_t draw);
+// Returns the name of a fault that has no strike in the schedule, or NULL.
+const char *schedule_find_unused(const Experiments__ExperimentSpec *spec, const schedule_t *schedule);
 int64_t duration_ms(const char *text); // "5s"; 0: none
 
 // ---- judged -------------------------------------------------------------------------------------

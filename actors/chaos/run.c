@@ -4,14 +4,28 @@
 #include "runtime/api/helpers/experiment.h"
 #include "runtime/api/message/msg.h"
 
+enum { ERROR_EVERY_MS = 500 }; // for each address; abortAfterErrors counts them
+
+// An address that cannot be read, from an earlier release, never answers.
+static void read_address(arena_t *arena, const Experiments__ExperimentCheck *check, url_monitor_t *m) {
+    why_t why;
+    if (!streq(check->type, "HTTP") ||
+        experiment_read_address(arena, or_empty(check->address), &m->address, &why))
+        return;
+    m->ip = m->address.url.host;
+    m->host = !is_empty(check->host) ? check->host
+              : m->address.is_bare   ? "troupe"
+                                     : m->address.authority;
+}
+
 run_t *run_new(const Experiments__Experiment *experiment) {
     run_t *r = NEW(run_t);
     r->spec = (Experiments__Experiment *)msg_dup(&r->arena, &experiment->base);
     schedule_plan(&r->arena, r->spec->spec, &r->schedule);
     size_t checks = r->spec->spec->n_steadystate;
-    r->looks = ARENA_ARRAY(&r->arena, http_look_t, checks + 1);
-    r->looks_ok_ms = ARENA_ARRAY(&r->arena, int64_t, checks + 1);
-    for (size_t i = 0; i < checks; i++) r->looks[i].fd = -1;
+    r->addresses = ARENA_ARRAY(&r->arena, run_address_t, checks + 1);
+    for (size_t i = 0; i < checks; i++)
+        read_address(&r->arena, r->spec->spec->steadystate[i], &r->addresses[i].monitor);
     return r;
 }
 
@@ -37,7 +51,8 @@ void run_destroy(run_t **run) {
         free(r->errors.at[i].source);
         free(r->errors.at[i].message);
     }
-    for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) http_look_close(&r->looks[i]);
+    for (size_t i = 0; i < r->spec->spec->n_steadystate; i++)
+        url_monitor_stop(&r->addresses[i].monitor, NULL);
     vec_done(&r->hits);
     vec_done(&r->errors);
     ledger_done(&r->ledger);
@@ -69,7 +84,7 @@ static hit_t *add_hit(run_t *r, size_t number, const char *target, int64_t at_ms
 static void hit_rule(hit_t *hit, const Actor__FaultRule *rule) {
     const char *process = has_prefix(hit->target, PROCESS) ? hit->target + strlen(PROCESS) : NULL;
     const bool is_of_pod = has_prefix(hit->target, EXPERIMENT_PODS);
-    hit->for_ms = is_of_pod && !fault_lasts(rule->kind) ? (int64_t)RUN_POD_GRACE_S * 1000 : rule->for_ms;
+    hit->for_ms = is_of_pod && !fault_lasts(rule->kind) ? (int64_t)POD_STRIKES_GRACE_S * 1000 : rule->for_ms;
     hit->is_of_machine = fault_is_of_a_machine(rule->kind);
     hit->has_boot = hit->is_of_machine && rule->kind != ACTOR__FAULT_RULE__KIND__UNPLUG;
     if (is_of_pod ||
@@ -251,6 +266,13 @@ void run_resume(run_t *r, const Experiments__ExperimentStatus *was, int64_t now_
         vec_push(&r->errors, error);
         r->errors_total += e->count;
     }
+    for (size_t i = 0, next = 0; i < r->spec->spec->n_steadystate && next < was->n_availability; i++) {
+        if (!r->addresses[i].monitor.ip) continue;
+        const Experiments__ExperimentAvailability *one = was->availability[next++];
+        r->addresses[i].sum = (availability_t){.requests = one->requests,
+                                               .failures = one->failures,
+                                               .longest_gap_ms = one->longestgapmillis};
+    }
     if (!is_empty(was->message)) run_fail(r, was->message); // else it has none before it is over
     for (size_t i = 0; i < was->n_faults; i++) resume_hit(r, was->faults[i]);
     for (; r->next < r->schedule.len; r->next++) {
@@ -273,6 +295,15 @@ void run_error(run_t *r, const char *source, const char *message) {
         }
     if (r->errors.len == RUN_ERRORS_MAX) return; // still in the total
     vec_push(&r->errors, ((run_error_t){str_dup(source), str_dup(message), 1}));
+}
+
+void run_requested(run_t *r, size_t check, const url_result_t *result) {
+    run_address_t *address = &r->addresses[check];
+    if (r->phase == RUN_PREPARE || result->began_ms < r->began_ms) return;
+    availability_add(&address->sum, result->began_ms, result->is_available);
+    if (result->is_answered || result->began_ms - address->error_ms < ERROR_EVERY_MS) return;
+    address->error_ms = result->began_ms;
+    run_error(r, r->spec->spec->steadystate[check]->address, "no answer");
 }
 
 void run_fail(run_t *r, const char *message) {
@@ -408,6 +439,27 @@ static void add_components(const run_t *r, arena_t *arena, Experiments__Experime
         if (names[i]) s->components[s->n_components++] = sum_component(r, i, names, arena);
 }
 
+// Returns the first demand that is missed, or NULL.
+static const char *add_availability(const run_t *r, arena_t *arena, Experiments__ExperimentStatus *s) {
+    const Experiments__ExperimentSpec *spec = r->spec->spec;
+    const char *missed = NULL;
+    s->availability = ARENA_ARRAY(arena, Experiments__ExperimentAvailability *, spec->n_steadystate + 1);
+    for (size_t i = 0; i < spec->n_steadystate; i++) {
+        const availability_t *sum = &r->addresses[i].sum;
+        if (!r->addresses[i].monitor.ip) continue;
+        Experiments__ExperimentAvailability *one = MSG_NEW(
+            arena, Experiments__ExperimentAvailability, experiments__experiment_availability__descriptor);
+        one->address = spec->steadystate[i]->address;
+        one->has_requests = one->has_failures = one->has_longestgapmillis = true;
+        one->requests = sum->requests;
+        one->failures = sum->failures;
+        one->longestgapmillis = sum->longest_gap_ms;
+        s->availability[s->n_availability++] = one;
+        if (!missed) missed = availability_judge(sum, spec->steadystate[i], arena);
+    }
+    return missed;
+}
+
 static bool has_made_no_fault(const run_t *r) {
     for (size_t i = 0; i < r->hits.len; i++) {
         const char *message = or_empty(r->hits.at[i].message);
@@ -424,8 +476,10 @@ Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {
     s->phase = phases[r->phase];
     s->message = r->failed;
     if (r->started_wall_ms) s->starttime = time_new(arena, r->started_wall_ms);
+    const char *missed = add_availability(r, arena, s);
     if (r->phase == RUN_OVER) {
         if (!s->message) s->message = run_broken(r, arena);
+        if (!s->message) s->message = missed;
         if (!s->message && has_made_no_fault(r)) s->message = "none of its faults was made";
         if (!s->message) s->message = ledger_unchecked(&r->ledger, arena);
         s->verdict = s->message ? "Failed" : "Passed";

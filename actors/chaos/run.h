@@ -1,12 +1,14 @@
 // run - one experiment under way: what the shell keeps of it. Private to the chaos actor.
 #pragma once
+#include "actors/chaos/availability.h"
 #include "actors/chaos/crowd.h"
-#include "actors/chaos/http_look.h"
 #include "runtime/client/api_client.h"
+#include "runtime/client/pod_strikes.h"
+#include "runtime/client/url_monitor.h"
 
 enum {
     RUN_ERRORS_MAX = 16,
-    RUN_POD_GRACE_S = 1, // with 0 a successor could start while the pod still writes to its volume
+    RUN_HITS_MAX = 4096, // the status lists them
 };
 // What a strike's record says until its order is answered; if that never is, a successor finds it.
 #define HIT_OPEN "its outcome is unknown"
@@ -21,7 +23,7 @@ typedef struct {
     char *watched;                // owned; the address whose death and return tell; NULL: none
     char *message;                // owned; what went wrong setting it; NULL: nothing
     blob_t *order;                // owned; its strike's Inject, until sent; NULL: another has it.
-                                  // For a pod it holds the pod's UID and a NUL.
+                                  // For a pod it holds its PodExec, or for a kill its UID and a NUL.
     int64_t at_ms, for_ms;        // after the start; how long it lasts
     int64_t set_ms, end_ms;       // on the actor's clock
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet
@@ -42,6 +44,13 @@ typedef struct {
     int64_t count;
 } run_error_t;
 
+// What is known of one check of the type HTTP.
+typedef struct {
+    url_monitor_t monitor; // `ip` NULL: the check has another type
+    availability_t sum;
+    int64_t error_ms; // when its last error was counted
+} run_address_t;
+
 typedef struct {
     Experiments__Experiment *spec; // as it was when it began; the arena's
     arena_t arena;
@@ -56,8 +65,7 @@ typedef struct {
     size_t given; // so many of them were sent; the others are announced
     VEC(run_error_t) errors;
     int64_t errors_total;
-    http_look_t *looks; // one for each check; the arena's
-    int64_t *looks_ok_ms;
+    run_address_t *addresses; // one for each check; the arena's
     int64_t ended_wall_ms;
     const char *failed; // why, besides the ledger; the arena's; NULL: it has not
 } run_t;
@@ -97,6 +105,7 @@ void run_node(run_t *r, const char *node, bool is_ready, int64_t now_ms); // it 
 void run_cleared(run_t *r, int64_t now_ms);
 void run_steady(run_t *r, int64_t as_of_ms, int64_t now_ms);
 void run_error(run_t *r, const char *source, const char *message);
+void run_requested(run_t *r, size_t check, const url_result_t *result);
 void run_fail(run_t *r, const char *message); // the first reason stays
 bool run_has_healed(const run_t *r, const char **ret_who);
 // The first invariant that is broken, as "NAME: how", in the arena; NULL: all hold.

@@ -172,14 +172,34 @@ static void change_first(actor_t *me, gateway_request_t *r) {
     actor_ask(me, API_SERVER, &patch.base, ANSWER_TIMEOUT_MS, gateway_tag(&faults_module, r->id));
 }
 
-// Returns false if the write must wait for its conflict.
+static void note_write(faults_state_t *s, const Explore__Write *write) {
+    REPEATED_ADD(&s->of_journal, &s->journal, writes, msg_dup(&s->of_journal, &write->base));
+}
+
+static void drop_write(faults_state_t *s, gateway_request_t *r) {
+    enum { INTERNAL_ERROR = 500 };
+    Explore__Write *write = r->explored->write;
+    const bool crashes = write->faults & FAULT_BIT(CRASH);
+    if (!crashes) write->code = INTERNAL_ERROR;
+    note_write(s, write);
+    s->journal.awaits_kill |= crashes;
+    if (!crashes)
+        gateway_send_status(r, status_new(&r->arena, INTERNAL_ERROR, "InternalError",
+                                          "Internal error occurred: the store has no leader"));
+}
+
+// Returns false if the write must wait for its conflict, or is not to be made.
 static bool begin_faults(actor_t *me, gateway_request_t *r) {
     faults_state_t *s = state_of(me);
     Explore__Write *write = r->explored->write;
     write->faults = write_faults_before(&s->faults, write);
     hold_watches(s, r, write->faults);
-    if (!(write->faults & FAULT_BIT(CONFLICT))) return true;
-    change_first(me, r);
+    if (write->faults & (FAULT_BIT(REFUSED) | FAULT_BIT(CRASH)))
+        drop_write(s, r);
+    else if (write->faults & FAULT_BIT(CONFLICT))
+        change_first(me, r);
+    else
+        return true;
     return false;
 }
 
@@ -212,6 +232,13 @@ static void on_answer(actor_t *me, uint64_t id, const ProtobufCMessage *body) {
     if (!will_change || begin_faults(me, r)) gateway_continue(me, r);
 }
 
+// Returns true also if the reply has no object.
+static bool has_mark_of_conflict(arena_t *arena, const kind_t *kind, const Api__Reply *reply) {
+    void *object;
+    return api_reply_object(arena, reply, kind, &object) ||
+           object_annotation(object, EXPLORE_ANNOTATION);
+}
+
 static void read_outcome(gateway_request_t *r, Explore__Write *write,
                          const ProtobufCMessage *body) {
     if (body->descriptor == &api__reply__descriptor) {
@@ -219,6 +246,9 @@ static void read_outcome(gateway_request_t *r, Explore__Write *write,
         write->is_change = reply->outcome != API__OUTCOME__UNCHANGED;
         write->revision = reply->revision;
         if (!write->is_named && reply->object) write->name = name_in(&r->arena, reply->object->raw);
+        write->has_overwritten = write->faults & FAULT_BIT(CONFLICT) && streq(r->verb, "update") &&
+                                 !*r->route.sub &&
+                                 !has_mark_of_conflict(&r->arena, r->translated.kind, reply);
     } else if (body->descriptor == &api__delete_collection_reply__descriptor) {
         const Api__DeleteCollectionReply *reply = (const Api__DeleteCollectionReply *)body;
         write->is_change = reply->deleted > 0;
@@ -246,7 +276,7 @@ static bool end_write(actor_t *me, gateway_request_t *r, const ProtobufCMessage 
     const uint32_t faults = write_faults_after(&s->faults, write);
     write->faults |= faults;
     hold_watches(s, r, faults);
-    REPEATED_ADD(&s->of_journal, &s->journal, writes, msg_dup(&s->of_journal, &write->base));
+    note_write(s, write);
     s->journal.awaits_kill |= (faults & FAULT_BIT(KILL)) != 0;
     if (!s->journal.awaits_kill && !(faults & FAULT_BIT(LOST))) return false;
     r->ask = 0;

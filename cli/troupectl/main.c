@@ -177,12 +177,15 @@ static const verb_t verbs[] = {
      "FAULT TARGET… | resume TARGET… | list | clear [ID…] | report NAME\n"
      "  FAULT: kill pause partition delay drop duplicate reorder skew disk-slow disk-full cpu\n"
      "         crash hang; with `troupe dev --containers`: stop power-off unplug\n"
-     "  TARGET: scheduler  scheduler/m1  'kubelet/*'  process/main  node/n1  A:B (a link)",
+     "  TARGET: scheduler  scheduler/m1  'kubelet/*'  process/main  node/n1  A:B (a link)\n"
+     "          'pods/NAMESPACE/web-*' (one pod)  pods/NAMESPACE/app=web (all with that label)",
      "cause faults on purpose, for a limited time",
      "for probability delay jitter offset message object one-way force output", cmd_chaos,
      "troupectl chaos kill scheduler\ntroupectl chaos delay store --delay 50ms --for 30s\n"
      "troupectl chaos partition node/n1 --for 5s\ntroupectl chaos partition "
      "kubelet/n1:apiserver\n"
+     "troupectl chaos pause pods/shop/app=web --for 5s\n"
+     "troupectl chaos partition pods/shop/app=web:pods/shop/app=db\n"
      "troupectl chaos list"},
     {"ui", "[--port=PORT] | -f RECORDING",
      "open a live page of the cluster, or show a run of `troupe simulate --record`",

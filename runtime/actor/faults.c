@@ -41,11 +41,11 @@ bool fault_is_of_the_bus(Actor__FaultRule__Kind kind) {
 }
 
 bool fault_is_of_a_machine(Actor__FaultRule__Kind kind) {
-    return kind >= ACTOR__FAULT_RULE__KIND__STOP;
+    return kind >= ACTOR__FAULT_RULE__KIND__STOP && kind <= ACTOR__FAULT_RULE__KIND__UNPLUG;
 }
 
 bool fault_lasts(Actor__FaultRule__Kind kind) {
-    return kind < ACTOR__FAULT_RULE__KIND__KILL || fault_is_of_a_machine(kind);
+    return kind < ACTOR__FAULT_RULE__KIND__KILL || kind >= ACTOR__FAULT_RULE__KIND__STOP;
 }
 
 // ---- the list ----------------------------------------------------------------------------------

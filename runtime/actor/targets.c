@@ -27,6 +27,11 @@ const char *fault_kind_name(Actor__FaultRule__Kind kind) {
     return (size_t)kind < LENGTH_OF(kind_names) ? kind_names[kind] : NULL;
 }
 
+const char *fault_rule_action(const Actor__FaultRule *rule) {
+    return or_empty(rule->kind == ACTOR__FAULT_RULE__KIND__POD ? rule->type
+                                                               : fault_kind_name(rule->kind));
+}
+
 bool fault_kind_parse(const char *name, Actor__FaultRule__Kind *ret_kind) {
     for (size_t i = 0; i < LENGTH_OF(kind_names); i++)
         if (streq(kind_names[i], name)) {

@@ -23,6 +23,7 @@ typedef struct {
 
 // The name of a kind of fault as people write it: "disk-slow". NULL: there is no such kind.
 const char *fault_kind_name(Actor__FaultRule__Kind kind);
+const char *fault_rule_action(const Actor__FaultRule *rule); // the same of a listed rule, or ""
 bool fault_kind_parse(const char *name, Actor__FaultRule__Kind *ret_kind);
 
 // Does the target, or one end of the link that it is, mean this actor or where it runs?

@@ -10,3 +10,6 @@ typedef struct {
 } url_t;
 
 err_t url_parse(arena_t *arena, const char *text, url_t *ret, why_t *why) MUST_USE;
+// The same for what follows the "://" of any scheme.
+err_t url_parse_rest(arena_t *arena, const char *host, const char *default_port,
+                     url_t *ret) MUST_USE;

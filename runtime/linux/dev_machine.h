@@ -22,9 +22,10 @@
 extern const char *const dev_machine_system_folders[];
 bool dev_machine_shows(const char *path); // it is in one of them. Pure
 
-// Both read the files once.
+// These read the files once.
 bool dev_machine_is(void);
 bool dev_machine_lacks_cgroups(void);
+int64_t dev_machine_last_id(void); // the highest user id of its user namespace
 // Asks for a fault of a whole machine, by a line "FAULT MACHINE MILLISECONDS". It does not block.
 err_t dev_machine_order(const char *fault, const char *machine, int64_t for_ms,
                         why_t *why) MUST_USE;

@@ -17,6 +17,7 @@ dev_switch_t dev_switch_read(arena_t *arena, const char *socket) {
         const char *name = strsep(&line, " "), *role = strsep(&line, " ");
         if (is_empty(line)) continue;
         all.at[all.len++] = (dev_switch_machine_t){.name = name,
+                                                   .state = line,
                                                    .is_master = streq(role, "master"),
                                                    .is_on = !streq(line, "off"),
                                                    .is_up = streq(line, "up")};

@@ -11,6 +11,7 @@
 
 typedef struct {
     const char *name;
+    const char *state; // up, off, booting, stopping or unplugged
     bool is_master;
     bool is_on; // it has power
     bool is_up; // it has booted, and has no fault

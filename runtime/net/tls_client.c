@@ -83,6 +83,12 @@ static int verify_server(gnutls_session_t session) {
     return is_trusted ? 0 : GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR;
 }
 
+void tls_client_set_name(tls_client_t *c, const char *name) {
+    CLEANUP(free_charp) char *host = str_printf("%.*s", (int)strcspn(name, ":"), name);
+    if (*host && *host != '[' && !ip_parse(host).family)
+        (void)gnutls_server_name_set(c->session, GNUTLS_NAME_DNS, host, strlen(host));
+}
+
 static err_t set_trust(tls_client_t *c, const tls_trust_t *trust, why_t *why) {
     if (add_authorities(c, trust->authorities, why))
         return why_wrap(why, ERR_MALFORMED, "unable to load root certificates");

@@ -14,6 +14,8 @@ typedef struct {
 // `trust` NULL: any certificate will do, as for a pod, which has none that others signed. Else
 // ERR_MALFORMED: the authorities are no certificates.
 err_t tls_client_new(const tls_trust_t *trust, tls_client_t **ret_client, why_t *why) MUST_USE;
+// Names the server in the handshake of a client without `trust`. A port behind the name is ignored.
+void tls_client_set_name(tls_client_t *c, const char *name);
 // The client's own certificate (PEM), for a server that asks for one. Before the first run.
 err_t tls_client_set_certificate(tls_client_t *c, const char *cert, const char *key,
                                  why_t *why) MUST_USE;

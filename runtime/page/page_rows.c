@@ -31,7 +31,7 @@ static void add_faults(text_t *out, const Survey__Report *r, int64_t now_ms) {
         int64_t until_ms = (now_ms + f->for_ms + UNTIL_STEP_MS / 2) / UNTIL_STEP_MS * UNTIL_STEP_MS;
         json_addf(out,
                   ",{'name':'%s','kind':'%s','from':'%s','to':'%s','target':'%s','until':%lld}",
-                  f->name, fault_kind_name(f->kind), f->from, f->to, f->target,
+                  f->name, fault_rule_action(f), f->from, f->to, f->target,
                   f->for_ms ? (long long)until_ms : 0);
     }
     json_addf(out, "]");

@@ -254,6 +254,11 @@ static void undone(void *arg, const Actor__FaultRule *rule) {
     why_t why;
     if (fault_is_of_a_machine(rule->kind)) {
         if (order_machine(rule, "start", 0, &why)) log_warn("system", "%s", why.text);
+    } else if (rule->kind == ACTOR__FAULT_RULE__KIND__POD) {
+        Actor__ClearFaults clear = ACTOR__CLEAR_FAULTS__INIT;
+        clear.names = (const char *[]){rule->name};
+        clear.n_names = 1;
+        actor_tell(arg, rule->to, &clear.base);
     } else if (sleeper(rule))
         o->tell_parent(o->tell_parent_arg, "pause",
                        arena_printf(actor_arena(arg), "%s 0", sleeper(rule)));
@@ -382,7 +387,13 @@ static void on_set_faults(actor_t *me, const message_t *msg, const void *body) {
     const Actor__SetFaults *set = body;
     why_t why;
     err_t err = ERR_OK;
-    for (size_t i = 0; i < set->n_rules && !err; i++) err = begin_fault(me, set->rules[i], &why);
+    for (size_t i = 0; i < set->n_rules && !err; i++) {
+        const bool is_of_pod = set->rules[i]->kind == ACTOR__FAULT_RULE__KIND__POD;
+        if (has_prefix(msg->from, "kubelet/") ? !is_of_pod || msg->principal : is_of_pod)
+            return actor_fail(me, msg, ERR_FORBIDDEN,
+                              "a kubelet of this process lists the faults of pods, and no others");
+        err = begin_fault(me, set->rules[i], &why);
+    }
     apply_faults(me);
     remind(me);
     if (err)
@@ -467,7 +478,7 @@ static const handler_t system_rows[] = {
     {&actor__kill_actor__descriptor, on_kill_or_pause, WHO_ASKS},
     {&actor__pause_actor__descriptor, on_kill_or_pause, WHO_ASKS},
     {&actor__move_actor__descriptor, on_move, WHO_ASKS " link system"},
-    {&actor__set_faults__descriptor, on_set_faults, WHO_ASKS},
+    {&actor__set_faults__descriptor, on_set_faults, WHO_ASKS " kubelet"},
     {&actor__clear_faults__descriptor, on_clear_faults, WHO_ASKS},
     {&actor__list_faults__descriptor, on_list_faults, WHO_ASKS},
     {&actor__trace_query__descriptor, on_trace, WHO_ASKS},

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { quote } from '../../cli/troupectl/ui/page/format.js';
 import { History } from '../../cli/troupectl/ui/page/history.js';
+import { findOutages } from '../../cli/troupectl/ui/page/gaps.js';
 import { IncidentLog } from '../../cli/troupectl/ui/page/incidents.js';
 import { layOut } from '../../cli/troupectl/ui/page/layout.js';
 import { buildModel } from '../../cli/troupectl/ui/page/model.js';
@@ -54,11 +55,33 @@ await check('masters that are gone or cut off count against the quorum, until th
 
 await check('a recovery lasts until all actors are ready', () => {
     const [history, incidents] = [cluster(), new IncidentLog()];
-    for (const [at, row] of [[2000, { host: '', state: 'gone', actors: [], faults: [] }], [2050, master('m2', [], 'running')], [2300, master('m2')]]) {
+    for (const [at, row] of [[1500, master('m2')], [2000, { host: '', state: 'gone', actors: [], faults: [] }], [2050, master('m2', [], 'running')], [2300, master('m2')]]) {
         history.take([at, 'process', 'm2', row]);
         incidents.update(history);
     }
     assert.deepEqual([...history.live.incident], [['node/m2', { what: 'not reachable', since: 2000, until: 2300 }]]);
+});
+
+await check('a part that was never seen ready has no recovery', () => {
+    const [history, incidents] = [cluster(), new IncidentLog()];
+    for (const row of [{ host: '', state: 'gone', actors: [], faults: [] }, master('m2')]) {
+        history.take([2000, 'process', 'm2', row]);
+        incidents.update(history);
+    }
+    assert.equal(history.live.incident.size, 0);
+});
+
+await check('an unplugged master is out of the quorum, though it reports', () => {
+    const history = cluster();
+    history.take([2000, 'machine', 'm2', 'unplugged']);
+    history.take([2000, 'machine', 'm3', 'off']);
+    const model = buildModel(history.live, 2000);
+    assert.deepEqual([model.parts.get('node/m2').trouble, model.quorum.mayFail], ['unplugged', -1]);
+});
+
+await check('the gap of a URL lasts from its first failed request to the next good one', () => {
+    const visits = ['', 'no answer', 'no answer', '', 'status 503', ''].map((error, i) => ({ at: i * 100, ms: 1, error }));
+    assert.deepEqual(findOutages(visits), [{ since: 100, until: 300 }, { since: 400, until: 500 }]);
 });
 
 await check('no boxes overlap, and 1,000 nodes fit on a screen', () => {

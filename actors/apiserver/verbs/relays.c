@@ -312,11 +312,11 @@ static target_t target_of(const ProtobufCMessage *body) {
     return (target_t){or_empty(exec->namespace_),
                       or_empty(exec->pod),
                       or_empty(exec->container),
-                      is_proxy                         ? "proxy"
-                      : exec->port                     ? "portforward"
-                      : exec->attach                   ? "attach"
-                      : exec->loss && !exec->n_command ? "loss"
-                                                       : "exec",
+                      is_proxy                          ? "proxy"
+                      : exec->port                      ? "portforward"
+                      : exec->attach                    ? "attach"
+                      : exec->fault && !exec->n_command ? "loss"
+                                                        : "exec",
                       is_proxy ? exec->proxy_verb : "create",
                       or_empty(exec->service),
                       or_empty(exec->node)};

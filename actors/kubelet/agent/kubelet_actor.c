@@ -124,6 +124,7 @@ static const handler_t handlers[] = {
     {&usage__measure__descriptor, kubelet_on_measure, "apiserver test"},
     {&api__pod_logs__descriptor, kubelet_on_logs, "apiserver test"},
     {&api__pod_exec__descriptor, kubelet_on_exec, "apiserver test"},
+    {&actor__clear_faults__descriptor, kubelet_on_clear_faults, "system"},
     {&api__exec_input__descriptor, kubelet_on_exec_input, "apiserver test"},
     {&upgrade__upgrade_step__descriptor, kubelet_on_upgrade_step, "apiserver"},
     {&steps__step__descriptor, kubelet_on_step, "apiserver test"},

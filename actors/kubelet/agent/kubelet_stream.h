@@ -41,7 +41,7 @@ typedef struct {
 } stream_kind_t;
 char *exec_argv(const Api__PodExec *wanted); // the command as a JSON array, *returned*
 extern const stream_kind_t stream_exec, stream_attach, stream_forward;
-void stream_begin_loss(stream_t *s, const Api__PacketLoss *loss); // chaos/kubelet_loss.c
+void stream_begin_fault(stream_t *s, const message_t *order); // chaos/kubelet_pod_fault.c
 // Calls `work` while this thread is in the network of the stream's sandbox, whose process is `pid`.
 err_t stream_work_in_network(actor_t *me, stream_t *s, uint32_t pid,
                              err_t (*work)(actor_t *me, stream_t *s, why_t *why), why_t *why) MUST_USE;
@@ -68,7 +68,7 @@ struct stream {
     bool moved; // the file has moved aside: when it is read, the new one is opened
     int64_t tail, limit, offset;
     log_filter_t filter;
-    text_t rest; // log: an unfinished line. exec: input that waits. loss: the rules
+    text_t rest; // log: an unfinished line. exec: input that waits. fault: the script
     // exec
     char *sandbox_id; // of a port-forward
     char *exec_id, *dir;
@@ -84,7 +84,8 @@ struct stream {
     bool is_over; // the session with the runtime; what may still come is `unread`
     text_t unread[OUTPUTS];
     uint16_t port;
-    pid_t child;              // upgrade/kubelet_upgrade.c, chaos/kubelet_loss.c
+    pid_t child;              // upgrade/kubelet_upgrade.c, chaos/kubelet_pod_fault.c
+    blob_t *fault;            // the PodExec of a fault; `in` is a namespace of the pod then
     struct page_stream *page; // pages/page_stream.c
 };
 

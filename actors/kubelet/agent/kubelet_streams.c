@@ -344,7 +344,7 @@ void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body) {
         return;
     }
     const bool has_no_work = !wanted->port && !wanted->attach && !wanted->n_command;
-    if (wanted->port > UINT16_MAX || (has_no_work && !wanted->loss)) {
+    if (wanted->port > UINT16_MAX || (has_no_work && !wanted->fault)) {
         actor_fail(me, msg, ERR_BAD_REQUEST,
                    wanted->port ? "a port is at most 65535"
                                 : "you must specify at least one command for the container");
@@ -361,7 +361,7 @@ void kubelet_on_exec(actor_t *me, const message_t *msg, const void *body) {
     stream_t *s =
         stream_open(me, msg, wanted->namespace_, wanted->pod, wanted->container, INPUT_WINDOW);
     if (!s) return;
-    if (has_no_work) return stream_begin_loss(s, wanted->loss);
+    if (has_no_work) return stream_begin_fault(s, msg);
     s->kind = wanted->port ? &stream_forward : wanted->attach ? &stream_attach : &stream_exec;
     s->port = (uint16_t)wanted->port;
     s->tty = wanted->tty;

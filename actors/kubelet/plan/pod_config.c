@@ -157,7 +157,30 @@ bool pod_has_recursive_mounts(const pod_scene_t *s) {
     return features_of(s).recursive_read_only_mounts;
 }
 
+// A machine of `troupe dev` has only the ids that its user has on the computer.
+static err_t check_dev_ids(const pod_scene_t *s, const Core__SecurityContext *own, why_t *why) {
+    const Core__PodSecurityContext *p = s->pod->spec->securitycontext;
+    const int64_t ids[] = {own && own->has_runasuser ? own->runasuser
+                           : p                       ? p->runasuser
+                                                     : 0,
+                           own && own->has_runasgroup ? own->runasgroup
+                           : p                        ? p->runasgroup
+                                                      : 0,
+                           p ? p->fsgroup : 0};
+    for (size_t i = 0; s->is_on_dev_machine && i < LENGTH_OF(ids); i++)
+        if (ids[i] > s->last_dev_id)
+            return why_set(why, ERR_UNSUPPORTED,
+                           "the %s %lld does not exist on a node of `troupe dev`, whose ids go up "
+                           "to %lld; choose a lower one, or widen your range in /etc/sub%s",
+                           i ? "group" : "user", (long long)ids[i], (long long)s->last_dev_id,
+                           i ? "gid" : "uid");
+    return ERR_OK;
+}
+
 static err_t check_user_namespace(const pod_scene_t *s, why_t *why) {
+    if (s->is_on_dev_machine && pod_has_own_users(s->pod->spec))
+        return why_set(why, ERR_UNSUPPORTED,
+                       "hostUsers: false needs more user ids than a node of `troupe dev` has");
     if (!pod_has_own_users(s->pod->spec) || s->args->simulated ||
         (s->first_user && features_of(s).user_namespaces))
         return ERR_OK;
@@ -565,6 +588,7 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     env_t env = {.arena = arena};
     err_t err = check_not_root(s, m, arena, why);
     if (!err) err = check_user_namespace(s, why);
+    if (!err) err = check_dev_ids(s, c->securitycontext, why);
     if (!err) err = pod_env(s, c, &env, why);
     if (err) return err;
     config->envs = env.at;

@@ -35,12 +35,13 @@ typedef struct {
     const kubelet_args_t *args; // filled
     const char *node;
     const Core__Pod *pod;
-    const char *pod_ip, *host_ip;    // "" while unknown
+    const char *pod_ip, *host_ip;               // "" while unknown
     const char *second_pod_ip, *second_host_ip; // with dual stack; else NULL
-    const char *resolv_conf, *hosts; // the node's files, where pod_resolver.h needs them
-    const char *last_dns_ip;         // counts without OBJECT_DNS; may be NULL
-    bool has_other_resolv_conf;      // it is not the text of /etc/resolv.conf
-    bool is_on_dev_machine;          // see dev_machine.h
+    const char *resolv_conf, *hosts;            // the node's files, where pod_resolver.h needs them
+    const char *last_dns_ip;                    // counts without OBJECT_DNS; may be NULL
+    bool has_other_resolv_conf;                 // it is not the text of /etc/resolv.conf
+    bool is_on_dev_machine;                     // see dev_machine.h
+    int64_t last_dev_id;                        // the highest user or group id there
     uint32_t first_user;           // the first id in its user namespace; 0: none, or not known yet
     const cgroup_limits_t *limits; // the limits of the pod's cgroup; NULL: those of the spec
     const char *claims_in_use;     // as in PodWish; NULL: none
@@ -63,7 +64,7 @@ typedef struct {
 #define ANNOTATION_MESSAGE_POLICY "io.kubernetes.container.terminationMessagePolicy"
 #define ANNOTATION_SIZE           "troupe.io/container-size" // that it was created with
 // A sandbox has its pod's grace period if the pod has lasting data.
-#define ANNOTATION_DATA_GRACE "troupe.io/data-grace-period"
+#define ANNOTATION_DATA_GRACE     "troupe.io/data-grace-period"
 
 static inline const char *container_label(const Cri__Container *c, const char *key) {
     for (size_t i = 0; i < c->n_labels; i++)
@@ -129,12 +130,12 @@ const Core__PersistentVolume *pod_persistent_volume(const pod_scene_t *scene,
 const char *pod_volume_path(const pod_scene_t *scene, const Core__Volume *volume, arena_t *arena);
 // Returns the request that gives the files of its claims to its fsGroup. NULL: there are none.
 Node__HostMeasure *pod_group_change(const pod_scene_t *scene, arena_t *arena);
-#define IMAGE_VOLUMES_FOLDER "images" // in a pod's folder
-#define VOLUMES_FOLDER     "volumes" // of the built-in provisioners, below the data folder
-// In a pod's folder: a file for each built-in volume that the pod uses, named as the volume's folder.
-// It holds "NAMESPACE/POD", and exists also while no container runs.
-#define POD_CLAIMS_FOLDER  "volumes/.claims"
-#define SIZED_VOLUME_MOUNT "mount"   // in the folder of a sized volume
+#define IMAGE_VOLUMES_FOLDER "images"  // in a pod's folder
+#define VOLUMES_FOLDER       "volumes" // of the built-in provisioners, below the data folder
+// In a pod's folder: a file for each built-in volume that the pod uses, named as the volume's
+// folder. It holds "NAMESPACE/POD", and exists also while no container runs.
+#define POD_CLAIMS_FOLDER    "volumes/.claims"
+#define SIZED_VOLUME_MOUNT   "mount" // in the folder of a sized volume
 // Returns such a volume for host/NODE, as BOUND or RELEASED. It shares the volume's strings.
 Node__LocalVolume *local_volume_describe(const Core__PersistentVolume *volume, arena_t *arena);
 // Returns the folder of a volume of those provisioners. NULL: it is another one, or its name is

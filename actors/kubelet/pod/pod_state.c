@@ -452,6 +452,7 @@ pod_scene_t pod_scene_of(pod_t *self, actor_t *me) {
         .hosts = self->hosts,
         .last_dns_ip = self->last_dns_ip,
         .is_on_dev_machine = dev_machine_is(),
+        .last_dev_id = dev_machine_last_id(),
         .first_user = self->first_user,
         .claims_in_use = self->claims_in_use,
         .claims_are_held = self->claims_are_held,

@@ -198,7 +198,9 @@ int64_t site_machines_end_faults(site_machines_t *all) {
 // ---- states -------------------------------------------------------------------------------------
 static const char *state_of(const site_machine_t *machine) {
     if (machine->pidfd < 0) return "off";
-    return machine->fault_until_ms || machine->socket_fd >= 0 ? "down" : "up";
+    if (machine->is_stopping) return "stopping";
+    if (machine->fault_until_ms) return "unplugged";
+    return machine->socket_fd >= 0 ? "booting" : "up";
 }
 
 void site_machines_publish(site_machines_t *all) {

@@ -125,7 +125,7 @@ static void add_faults(top_page_t *page) {
         const char *link = arena_printf(page->arena, "%s %s %s", is_empty(r->from) ? "*" : r->from,
                                         r->both_ways ? "↔" : "→", is_empty(r->to) ? "*" : r->to);
         const char *row[FAULT_COLUMNS] = {
-            or_empty(fault_kind_name(r->kind)), r->name, r->process,
+            fault_rule_action(r), r->name, r->process,
             r->for_ms ? arena_printf(page->arena, "%.1fs", r->for_ms / 1000.0) : "no end",
             fault_is_of_the_bus(r->kind) ? link : r->target};
         memcpy(&cells[(i + 1) * FAULT_COLUMNS], row, sizeof row);

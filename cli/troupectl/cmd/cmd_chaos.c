@@ -1,10 +1,13 @@
 // Faults on purpose: set on actors, processes, nodes and links; listed; cleared. Each ends by
 // itself.
 #include "cli/troupectl/ctl.h"
+#include "cli/troupectl/cmd/chaos_pods.h"
 #include "cli/troupectl/view/timeline.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
+#include "runtime/api/helpers/experiment.h"
 #include "runtime/base/rng.h"
+#include "runtime/linux/dev_switch.h"
 #include "troupe/experiments.pb-c.h"
 
 enum { FOR_DEFAULT_MS = 10 * 1000, DELAY_DEFAULT_MS = 100, OFFSET_DEFAULT_MS = 60 * 1000 };
@@ -138,10 +141,43 @@ static bool kills_api_server(const Actor__ActorInfos *actors, const Chaos__Injec
     return false;
 }
 
+// Returns the machines of `troupe dev --containers`; none if the cluster is not named by its socket.
+static dev_switch_t read_machines(ctl_t *ctl) {
+    return ctl->o.server || ctl_config_file(ctl) ? (dev_switch_t){0}
+                                                 : dev_switch_read(&ctl->arena, ctl_socket(ctl));
+}
+
+// Switches machines without the API. Returns false if no target names one.
+static bool switch_machines(ctl_t *ctl, const char *fault, const char *const *targets, size_t len,
+                            int64_t for_ms) {
+    const dev_switch_t machines = read_machines(ctl);
+    bool has_hit = false;
+    for (size_t i = 0; i < len; i++) {
+        const char *hit = dev_switch_order(&machines, &ctl->arena, fault, targets[i], for_ms);
+        if (hit) printf("%s: %s\n", fault, hit);
+        has_hit |= hit != NULL;
+    }
+    return has_hit;
+}
+
+static bool lacks_masters(ctl_t *ctl) {
+    const dev_switch_t machines = read_machines(ctl);
+    return dev_switch_lacks_masters(&machines);
+}
+
+static bool switch_directly(ctl_t *ctl, const Actor__FaultRule *rule) {
+    return fault_is_of_a_machine(rule->kind) &&
+           switch_machines(ctl, fault_kind_name(rule->kind), ctl->words.at + 1, ctl->words.len - 1,
+                           rule->for_ms);
+}
+
 static int inject(ctl_t *ctl, Actor__FaultRule__Kind kind) {
     Actor__FaultRule rule;
     if (!read_rule(ctl, kind, &rule)) return EXIT_FAILED;
     rule.name = arena_printf(&ctl->arena, "f-%06x", (unsigned)(rng_seed_from_kernel() & 0xffffff));
+    if (ctl->words.len > 1 && has_prefix(ctl->words.at[1], EXPERIMENT_PODS))
+        return chaos_pods_inject(ctl, &rule, ctl->words.at + 1, ctl->words.len - 1);
+    if (lacks_masters(ctl) && switch_directly(ctl, &rule)) return 0;
     Actor__ListActors list = {PROTOBUF_C_MESSAGE_INIT(&actor__list_actors__descriptor)};
     void *actors, *answer;
     failure_t failure;
@@ -153,7 +189,7 @@ static int inject(ctl_t *ctl, Actor__FaultRule__Kind kind) {
     if (targets_find_leaders(&ctl->arena, actors, ctl->words.at + 1, wish.targets_len,
                              &wish.targets, &why) ||
         targets_resolve(&ctl->arena, actors, &wish, &order, &why))
-        return refuse("%s", why.text);
+        return switch_directly(ctl, &rule) ? 0 : refuse("%s", why.text);
     if (ctl_ask(ctl, &order.base, &chaos__injected__descriptor, &answer, &failure)) {
         if (kind != ACTOR__FAULT_RULE__KIND__KILL || failure.err != ERR_UNAVAILABLE ||
             !kills_api_server(actors, &order))
@@ -197,7 +233,8 @@ static const char *what(ctl_t *ctl, const Actor__FaultRule *r) {
         text_addf(&out, " by %ums", r->delay_ms);
     if (r->kind == ACTOR__FAULT_RULE__KIND__SKEW)
         text_addf(&out, " by %+lldms", (long long)r->skew_ms);
-    if (!is_empty(r->type)) text_addf(&out, " %s", r->type);
+    if (!is_empty(r->type) && r->kind != ACTOR__FAULT_RULE__KIND__POD)
+        text_addf(&out, " %s", r->type);
     if (r->probability > 0 && r->probability < 1) text_addf(&out, " p=%g", r->probability);
     if (r->silent) text_add(&out, " (its process does not answer)");
     return text_str(&out);
@@ -230,7 +267,7 @@ static int list(ctl_t *ctl) {
         const Actor__FaultRule *r = faults->rules[i];
         const char *left =
             r->for_ms ? arena_printf(&ctl->arena, "%.1fs", r->for_ms / 1000.0) : "no end";
-        printf("%-12s %-10s %-16s %-8s %s\n", r->name, or_empty(fault_kind_name(r->kind)),
+        printf("%-12s %-10s %-16s %-8s %s\n", r->name, fault_rule_action(r),
                r->process, left, what(ctl, r));
     }
     return 0;
@@ -258,7 +295,7 @@ static int clear_names(ctl_t *ctl, const Actor__Faults *on, const char **names, 
         const Actor__FaultRule *r = on->rules[i];
         if (!r->silent || !is_named(r, names, len)) continue;
         code = refuse("process %s does not answer: %s of %s may stay on there, for %.1f s at most",
-                      r->process, fault_kind_name(r->kind), r->name, r->for_ms / 1000.0);
+                      r->process, fault_rule_action(r), r->name, r->for_ms / 1000.0);
     }
     if (!code) printf("cleared\n");
     return code;
@@ -270,9 +307,15 @@ static bool is_on(const Actor__Faults *on, const char *name) {
     return false;
 }
 
+// The rule of a machine's fault is lost with the master that kept it. So machines are also started
+// directly.
 static int clear(ctl_t *ctl) {
     void *on;
     failure_t failure;
+    const bool had_no_master = lacks_masters(ctl);
+    if (ctl->words.len == 1 && switch_machines(ctl, "start", (const char *[]){"node/*"}, 1, 0) &&
+        had_no_master)
+        return 0;
     if (ask_faults(ctl, &on, &failure)) return refuse_failure(&failure);
     for (size_t i = 1; i < ctl->words.len; i++)
         if (!is_on(on, ctl->words.at[i]))
@@ -298,17 +341,21 @@ static bool is_meant(const words_t *targets, const Actor__FaultRule *pause) {
 static int resume(ctl_t *ctl) {
     void *answer;
     failure_t failure;
+    const bool had_no_master = lacks_masters(ctl);
+    const bool has_started = switch_machines(ctl, "start", ctl->words.at + 1, ctl->words.len - 1, 0);
+    if (has_started && had_no_master) return 0;
     if (ask_faults(ctl, &answer, &failure)) return refuse_failure(&failure);
     const Actor__Faults *faults = answer;
     const char **names = ARENA_ARRAY(&ctl->arena, const char *, faults->n_rules + 1);
     size_t len = 0;
     for (size_t i = 0; i < faults->n_rules; i++) {
         const Actor__FaultRule *r = faults->rules[i];
-        if ((r->kind == ACTOR__FAULT_RULE__KIND__PAUSE || fault_is_of_a_machine(r->kind)) &&
+        if ((r->kind == ACTOR__FAULT_RULE__KIND__PAUSE || fault_is_of_a_machine(r->kind) ||
+             r->kind == ACTOR__FAULT_RULE__KIND__POD) &&
             is_meant(&ctl->words, r))
             names[len++] = r->name;
     }
-    if (!len) return refuse("nothing of that name is paused: see chaos list");
+    if (!len) return has_started ? 0 : refuse("nothing of that name is paused: see chaos list");
     return clear_names(ctl, faults, names, len);
 }
 
@@ -334,7 +381,8 @@ static void print_components(ctl_t *ctl, const Experiments__ExperimentStatus *s)
 static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
     const Experiments__ExperimentStatus *s = x->status;
     printf("Experiment %s: %s", x->metadata->name, s && s->phase ? s->phase : "Pending");
-    if (s && !is_empty(s->verdict)) printf(", %s", s->verdict);
+    if (s && !is_empty(s->verdict)) 
+        printf(", %s (%s)", s->verdict, experiment_print_availability(&ctl->arena, s));
     printf("\n");
     if (!s) return;
     if (!is_empty(s->message)) printf("  %s\n", s->message);
@@ -361,7 +409,7 @@ static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
     }
     print_components(ctl, s);
     if (!s->n_errors) {
-        printf("\nNo client saw an error.\n");
+        if (s->starttime) printf("\nNo client saw an error.\n");
         return;
     }
     printf("\n%-26s %8s  %s\n", "ERRORS SEEN BY", "COUNT", "MESSAGE");

@@ -73,7 +73,10 @@ static void delete_probe_object(ctl_t *ctl) {
 
 static int serve_cluster(ctl_t *ctl, ui_server_t *server, const sigset_t *signals) {
     atomic_bool has_written = false;
-    const ui_args_t args = {server, &has_written};
+    const ui_args_t args = {.server = server,
+                            .has_written = &has_written,
+                            .socket =
+                                ctl->o.server || ctl_config_file(ctl) ? NULL : ctl_socket(ctl)};
     const char *name = arena_printf(&ctl->arena, TRACE_PAGE_NAME "%016llx",
                                     (unsigned long long)rng_seed_from_kernel());
     why_t why;

@@ -13,6 +13,7 @@
 #include "runtime/actor/module.h"
 #include "runtime/api/kinds.h"
 #include "runtime/client/record.h"
+#include "runtime/linux/dev_switch.h"
 #include "runtime/page/page_feed.h"
 #include <stdatomic.h>
 
@@ -23,6 +24,7 @@
 typedef struct {
     ui_server_t *server;      // borrowed; used only on the actor's thread while it runs
     atomic_bool *has_written; // set when the probe's ConfigMap may exist
+    const char *socket;       // for dev_switch.h; NULL: the cluster is not named by its socket
 } ui_args_t;
 extern const actor_def_t ui_actor;
 
@@ -31,6 +33,7 @@ extern const actor_def_t ui_actor;
     ROW(REPORTS, ui_reports_module)   \
     ROW(OBJECTS, ui_objects_module)   \
     ROW(PROBE, ui_probe_module)       \
+    ROW(URL, ui_url_module)           \
     ROW(PROBLEMS, ui_problems_module) \
     ROW(CALLS, ui_calls_module)       \
     ROW(PAGES, ui_pages_module)
@@ -53,6 +56,9 @@ bool ui_is_busy(actor_t *me);
 const char *ui_probe_server(actor_t *me);
 void ui_probe_set_writes(actor_t *me, bool writes);
 uint64_t ui_probe_ask(actor_t *me, bool writes, uint64_t tag); // one request like the probe's
+
+err_t ui_url_set(actor_t *me, const char *url, why_t *why) MUST_USE; // "" ends the requests
+dev_switch_t ui_machines(actor_t *me);                               // in the actor's arena
 
 void ui_objects_refresh(actor_t *me); // watches again, at any API server
 // Returns false if that kind is not listed yet.

@@ -25,6 +25,11 @@ void ui_set_busy(actor_t *me) {
 
 bool ui_is_busy(actor_t *me) { return actor_now_ms(me) < ((ui_t *)actor_state(me))->busy_until_ms; }
 
+dev_switch_t ui_machines(actor_t *me) {
+    const char *socket = ((ui_t *)actor_state(me))->args->socket;
+    return socket ? dev_switch_read(actor_arena(me), socket) : (dev_switch_t){0};
+}
+
 static void on_page(void *me, text_t *first_lines) {
     json_addf(first_lines, "[%lld,'live','',{}]\n", (long long)actor_wall_ms(me));
     page_feed_print_rows(ui_feed(me), first_lines);
@@ -53,6 +58,10 @@ static void pages_settle(actor_t *me) {
 
 static void pages_on_timer(actor_t *me, uint64_t id) {
     if (id != TIMER_CLOCK || !((ui_t *)actor_state(me))->is_watched) return;
+    const dev_switch_t machines = ui_machines(me);
+    for (size_t i = 0; i < machines.len; i++)
+        page_feed_set(ui_feed(me), "machine", machines.at[i].name,
+                      json_printf(actor_arena(me), "'%s'", machines.at[i].state));
     page_feed_note(ui_feed(me), "clock", "{}");
     actor_timer(me, module_tag(MODULE_PAGES, TIMER_CLOCK), CLOCK_MS);
 }

@@ -4,9 +4,12 @@
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/api/helpers/experiment.h"
 #include "runtime/api/scheme.h"
 #include "runtime/base/map.h"
 #include "runtime/client/api_client.h"
+#include "runtime/client/pod_strikes.h"
+#include "runtime/client/records.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"
 
@@ -19,6 +22,7 @@ enum {
     LOG_LINES = 200,
     LOG_MAX_BYTES = 256 * 1024,
     DELAY_MAX_MS = 60 * 1000,
+    DROPPED_PERCENT = 30,  // the page names it, too
     TRACE_SETTLE_MS = 100, // what a request sets off goes on after its answer
 };
 
@@ -28,7 +32,8 @@ typedef struct {
     Actor__FaultRule rule; // of a fault
     char id[16];           // its name
     bool is_injected;
-    text_t log;
+    size_t pods_left; // whose orders are not answered yet
+    text_t log;       // for a fault of pods: the first error
 } ui_work_t;
 
 typedef struct {
@@ -66,6 +71,51 @@ static bool read_ms(const ui_work_t *w, const char *name, int64_t max_ms, uint32
     return is_valid;
 }
 
+static void strike_pods(actor_t *me, ui_work_t *w, const char *target) {
+    records_t pods;
+    pod_strikes_t strikes;
+    why_t why;
+    if (!ui_objects_read(me, &pod_kind, &pods))
+        return fail(me, w, FAILED, "the pods are not listed yet");
+    const pod_strikes_view_t view = {.rule = &w->rule,
+                                     .target = target,
+                                     .pods = records_objects(actor_arena(me), pods),
+                                     .pods_len = pods.len,
+                                     .draw = rng_next(actor_rng(me))};
+    if (pod_strikes_plan(actor_arena(me), &view, &strikes, &why))
+        return fail(me, w, FAILED, why.text);
+    w->pods_left = strikes.len;
+    for (const pod_strike_t *one = strikes.at; one < strikes.at + strikes.len; one++) {
+        const Meta__ObjectMeta *pod = one->pod->metadata;
+        const api_delete_options_t options = {.uid = pod->uid,
+                                              .has_grace = true,
+                                              .grace_seconds = POD_STRIKES_GRACE_S};
+        if (one->order)
+            actor_open(me, ui_probe_server(me), &one->order->base, 1, w->tag);
+        else
+            api_delete(me, &pod_kind, pod->namespace_, pod->name, &options, w->tag);
+    }
+}
+
+// `error` NULL: the pod has its fault.
+static void finish_pod(actor_t *me, ui_work_t *w, const char *error) {
+    if (error && !w->log.len) text_add(&w->log, error);
+    if (--w->pods_left) return;
+    if (w->log.len) return fail(me, w, FAILED, arena_strdup(actor_arena(me), w->log.at));
+    answer(me, w, json_printf(actor_arena(me), "{'id':'%s'}", w->id));
+}
+
+// Returns true if machines have got the fault without the API. That ends the call.
+static bool switch_directly(actor_t *me, ui_work_t *w) {
+    const dev_switch_t machines = ui_machines(me);
+    if (!fault_is_of_a_machine(w->rule.kind) ||
+        !dev_switch_order(&machines, actor_arena(me), fault_kind_name(w->rule.kind),
+                          ui_call_query(w->call, "target"), w->rule.for_ms))
+        return false;
+    answer(me, w, "{}");
+    return true;
+}
+
 static void begin_fault(actor_t *me, ui_work_t *w) {
     Actor__FaultRule *r = &w->rule;
     Actor__ListActors list = ACTOR__LIST_ACTORS__INIT;
@@ -81,7 +131,12 @@ static void begin_fault(actor_t *me, ui_work_t *w) {
     snprintf(w->id, sizeof w->id, "f-%06x", (unsigned)(rng_next(actor_rng(me)) & 0xffffff));
     r->name = w->id;
     r->both_ways = true;
+    if (r->kind == ACTOR__FAULT_RULE__KIND__DROP) r->probability = DROPPED_PERCENT / 100.0;
     ui_set_busy(me);
+    const char *target = ui_call_query(w->call, "target");
+    const dev_switch_t machines = ui_machines(me);
+    if (has_prefix(target, EXPERIMENT_PODS)) return strike_pods(me, w, target);
+    if (dev_switch_lacks_masters(&machines) && switch_directly(me, w)) return;
     ask(me, w, &list.base);
 }
 
@@ -93,7 +148,7 @@ static void inject(actor_t *me, ui_work_t *w, const Actor__ActorInfos *actors) {
     if (!*target) return fail(me, w, BAD_REQUEST, "no target is named");
     if (targets_find_leaders(actor_arena(me), actors, &target, 1, &wish.targets, &why) ||
         targets_resolve(actor_arena(me), actors, &wish, &order, &why))
-        return fail(me, w, BAD_REQUEST, why.text);
+        return switch_directly(me, w) ? (void)0 : fail(me, w, BAD_REQUEST, why.text);
     w->is_injected = true;
     ui_set_busy(me);
     ask(me, w, &order.base);
@@ -108,8 +163,16 @@ static void finish_fault(actor_t *me, ui_work_t *w, const Chaos__Injected *done)
     answer(me, w, json.at);
 }
 
+// Ends the fault `name`, starts the machine `target`, or without both does so for all.
 static void begin_clear(actor_t *me, ui_work_t *w) {
+    const char *name = ui_call_query(w->call, "name"), *target = ui_call_query(w->call, "target");
+    const dev_switch_t machines = ui_machines(me);
     Actor__ClearFaults clear = ACTOR__CLEAR_FAULTS__INIT;
+    (void)dev_switch_order(&machines, actor_arena(me), "start",
+                           *name || *target ? target : "node/*", 0);
+    if (dev_switch_lacks_masters(&machines) || (*target && !*name)) return answer(me, w, "{}");
+    clear.names = &name;
+    clear.n_names = *name != 0;
     ask(me, w, &clear.base);
 }
 
@@ -199,6 +262,12 @@ static void set_probe(actor_t *me, ui_work_t *w) {
     answer(me, w, "{}");
 }
 
+static void set_url(actor_t *me, ui_work_t *w) {
+    why_t why;
+    if (ui_url_set(me, ui_call_query(w->call, "url"), &why)) return fail(me, w, FAILED, why.text);
+    answer(me, w, "{}");
+}
+
 // ---- the module ---------------------------------------------------------------------------------
 void ui_calls_begin(void *me, ui_call_t *call, const char *name) {
     static const struct {
@@ -208,7 +277,7 @@ void ui_calls_begin(void *me, ui_call_t *call, const char *name) {
     } calls[] = {{"fault", begin_fault, true}, {"create", begin_create, true},
                  {"clear", begin_clear},       {"delete", begin_delete},
                  {"logs", begin_logs},         {"trace", begin_trace},
-                 {"probe", set_probe}};
+                 {"probe", set_probe},         {"url", set_url}};
     size_t i = 0;
     while (i < LENGTH_OF(calls) && !streq(calls[i].name, name)) i++;
     if (i == LENGTH_OF(calls)) return ui_call_fail(call, NOT_FOUND, "no such call");
@@ -226,6 +295,7 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     const ProtobufCMessageDescriptor *type = ((const ProtobufCMessage *)body)->descriptor;
     ui_work_t *w = imap_get(&calls_of(me)->works, msg->tag);
     if (!w) return;
+    if (w->pods_left) return finish_pod(me, w, NULL);
     if (type == &actor__actor_infos__descriptor) return inject(me, w, body);
     if (type == &chaos__injected__descriptor) return finish_fault(me, w, body);
     if (type == &api__log_chunk__descriptor) return add_log(w, body);
@@ -242,6 +312,7 @@ static void on_timer(actor_t *me, uint64_t id) {
 static void on_end(actor_t *me, const message_t *msg, const module_failure_t *end) {
     ui_work_t *w = imap_get(&calls_of(me)->works, msg->tag);
     if (!w) return;
+    if (w->pods_left) return finish_pod(me, w, end->err ? or_empty(end->why) : NULL);
     if (!end->err) return answer(me, w, json_printf(actor_arena(me), "{'text':'%s'}", w->log.at));
     // A killed API server may end before it has answered.
     if (w->is_injected && w->rule.kind == ACTOR__FAULT_RULE__KIND__KILL &&

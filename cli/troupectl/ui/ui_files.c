@@ -6,7 +6,7 @@
     FILE(main, js) FILE(api, js) FILE(dom, js) FILE(format, js) FILE(history, js)                \
     FILE(incidents, js) FILE(model, js) FILE(layout, js) FILE(cluster, js) FILE(inspector, js)   \
     FILE(raft, js) FILE(workloads, js) FILE(request, js) FILE(experiments, js) FILE(guides, js)  \
-    FILE(strip, js) FILE(problems, js)
+    FILE(strip, js) FILE(problems, js) FILE(roles, js) FILE(gaps, js)
 // clang-format on
 
 // The assembler copies each file; CMake names them as dependencies of this source.

@@ -1,5 +1,38 @@
-// experiment - names what the validation of an Experiment and the chaos actor share.
+// experiment - parses the targets and addresses of Experiments, for validation and for use. Pure.
 #pragma once
+#include "runtime/api/selector.h"
+#include "runtime/format/url.h"
+#include "troupe/experiments.pb-c.h"
 
-// Begins a target "pods/NAMESPACE/PATTERN". "pod/" names actors.
+// Begins a target "pods/NAMESPACE/PATTERN" or "pods/NAMESPACE/SELECTOR". "pod/" names actors.
 #define EXPERIMENT_PODS "pods/"
+
+typedef struct {
+    const char *ns, *pattern;
+    const selector_t *selector; // NULL unless `pattern` has a "="
+} experiment_pods_t;
+
+typedef struct {
+    experiment_pods_t first, second;
+    bool is_link; // "FIRST:SECOND"
+} experiment_target_t;
+
+// ERR_BAD_REQUEST: it is no such target, or pods cannot have this action. In the arena.
+err_t experiment_read_pods(arena_t *arena, const char *target, const char *action,
+                           experiment_target_t *ret_target, why_t *why) MUST_USE;
+
+typedef struct {
+    url_t url;
+    const char *authority; // host and port, as they are written
+    bool has_tls;
+    bool is_bare; // it has no scheme, so it asks only for any answer
+} experiment_address_t;
+
+// Reads "HOST:PORT", or a URL of HTTP or HTTPS. The host "localhost" becomes 127.0.0.1.
+err_t experiment_read_address(arena_t *arena, const char *text, experiment_address_t *ret_address,
+                              why_t *why) MUST_USE;
+
+// Returns "10.0.0.1:80: 83.3 % available, longest gap 2.0 s" for each address, or says that there
+// is none. It stands beside each verdict, which alone says little about the user's service.
+const char *experiment_print_availability(arena_t *arena,
+                                          const Experiments__ExperimentStatus *status);

@@ -1,9 +1,9 @@
 // The view "Experiments": the guided ones, and each experiment as a timeline with its verdict.
-/** @import {ExperimentRow, Scene, Strike} from './types.js' */
+/** @import {Availability, ExperimentRow, GuideRun, Scene, Strike} from './types.js' */
 /** @import {Guide} from './guides.js' */
 import { act, actWithCare, call } from './api.js';
 import { h, legend, render, table } from './dom.js';
-import { duration, halves, number, quote } from './format.js';
+import { duration, halves, number, percent, quote } from './format.js';
 import { GUIDES, experimentOf, loadOf } from './guides.js';
 
 const REPORTS_MAX = 10;
@@ -46,12 +46,17 @@ function timeline(experiment) {
     legend({ fault: 'fault', detected: 'detected', recovery: 'recovery' })];
 }
 
+/** @param {Availability} one */
+const describeAvailability = ({ address, requests = 0, failures = 0, longestGapMillis = 0 }) =>
+    `${address}: ${percent(requests - failures, requests)} available, longest gap ${(longestGapMillis / 1000).toFixed(1)} s`;
+
 /** @param {ExperimentRow} experiment */
 function report(experiment) {
-    const { phase = 'Pending', verdict, message, faults = [], invariants = [], errors = [] } = experiment.status ?? {};
+    const { phase = 'Pending', verdict, message, faults = [], invariants = [], errors = [], availability = [] } = experiment.status ?? {};
     const time = (/** @type {number | undefined} */ ms) => (ms === undefined ? '–' : ms ? duration(ms) : '0 ms');
     return [
         h('h2', {}, experiment.metadata.name, h('span.tag.verdict', { class: verdict === 'Passed' ? 'ready' : verdict ? 'bad' : 'waits' }, verdict || phase)),
+        verdict && h('p.availability', {}, availability.filter(one => one.requests).map(describeAvailability).join('; ') || 'No URL was measured.'),
         message && h('p', {}, message),
         ...timeline(experiment),
         faults.length > 0 && table(['Fault', 'Target', 'At', 'Detected after', 'Recovered after', 'Note'],
@@ -86,8 +91,11 @@ async function start(scene, guide) {
     const name = `${guide.name}-${n}`;
     const experiment = experimentOf(guide, scene.model, name);
     const made = await actWithCare(scene, `echo ${quote(JSON.stringify(experiment))} | troupectl create -f -`, 'create', {}, experiment);
-    if (!made || !guide.hasLoad) return;
+    if (!made) return;
     const node = halves(/** @type {{targets: string[]}} */ (experiment.spec.faults[0]).targets[0])[1];
+    const { leader } = scene.model.quorum;
+    scene.choose({ view: guide.view, guide: { guide: guide.name, experiment: name, since: scene.now, leader: leader?.name ?? '', term: leader?.now?.term ?? 0, node, seen: 0 } });
+    if (!guide.hasLoad) return;
     const { error } = await call('create', { confirmed: 'true' }, loadOf(name, made.uid, node));
     if (error) scene.choose({ error });
 }
@@ -99,9 +107,20 @@ function guideCard(scene, guide, isBusy) {
             : isBusy ? 'An experiment is running.'
                 : !guide.fault(scene.model) ? `Needs ${guide.hasLoad ? 'two Ready nodes besides the masters' : 'a leader'}.` : '';
     return h('section.card.guide', { key: guide.name }, h('h2', {}, guide.title), h('p', {}, guide.what),
-        h('h3', {}, 'What to expect'), h('ul', {}, guide.expect.map(text => h('li', {}, text))),
+        h('h3', {}, 'What to expect'), h('ul', {}, guide.expect.map(([text]) => h('li', {}, text))),
         h('div.buttons', {}, h('button.primary', { disabled: Boolean(obstacle), 'aria-label': `Run: ${guide.title}`, onclick: () => start(scene, guide) }, 'Run'),
             h('span.hint', {}, obstacle)));
+}
+
+/** Stands above each view while the user follows a guide. @param {Scene} scene @param {GuideRun} run */
+export function guideProgress(scene, run) {
+    const guide = /** @type {Guide} */ (GUIDES.find(one => one.name === run.guide));
+    const status = scene.tables.experiment.get(run.experiment)?.status;
+    return h('section.card.progress', { key: 'guide' },
+        h('div.row', {}, h('h2', {}, guide.title, h('span.tag', {}, status?.phase ?? 'Pending')),
+            h('span', {}, h('button.text', { onclick: () => scene.choose({ view: 'Experiments', guide: null }) }, 'Show the report'), ' ',
+                h('button.text', { onclick: () => scene.choose({ guide: null }) }, 'Close the guide'))),
+        h('ul.plain', {}, guide.expect.map(([text], i) => h('li', {}, h('span.tag', { class: i < run.seen && 'ready' }, i < run.seen ? '✓ seen' : 'not yet'), ` ${text}`))));
 }
 
 /** @param {Scene} scene */

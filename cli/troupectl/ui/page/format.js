@@ -34,3 +34,6 @@ export function halves(text) {
     const at = text.indexOf('/');
     return at < 0 ? ['', text] : [text.slice(0, at), text.slice(at + 1)];
 }
+
+/** Rounds down, so that a failure never shows as 100 %. @param {number} part @param {number} all */
+export const percent = (part, all) => `${(Math.floor((1000 * part) / all) / 10).toFixed(1)} %`;

@@ -1,11 +1,11 @@
 // Keeps the tables of the feed, and their changes of the last minutes for the time slider.
-/** @import {Probe, ProcessRow, Tables} from './types.js' */
+/** @import {Probe, ProcessRow, Tables, Visit} from './types.js' */
 /** @typedef {{at: number, table: keyof Tables, key: string, row: unknown, previous: unknown}} Change */
 
 const KEPT_MS = 5 * 60e3;
 const CHANGES_MAX = 500e3;
 /** @type {(keyof Tables)[]} */
-const NAMES = ['process', 'traffic', 'member', 'node', 'pod', 'deployment', 'event', 'experiment', 'problems', 'setting', 'incident'];
+const NAMES = ['process', 'traffic', 'member', 'node', 'pod', 'deployment', 'event', 'experiment', 'problems', 'setting', 'machine', 'incident'];
 
 /** @param {Tables} [from] */
 const copyTables = from => /** @type {Tables} */ (Object.fromEntries(
@@ -23,6 +23,9 @@ export class History {
     changes = [];
     /** @type {Probe[]} */
     probes = [];
+    /** @type {Visit[]} */
+    visits = [];
+    url = '';
     first = 0;
     last = 0;
     /** @type {{seed: string, broken?: string} | null} */
@@ -43,8 +46,10 @@ export class History {
         if (table === 'recording') Object.assign(this, new History(), { recording: row });
         this.last = Math.max(this.last, at);
         this.first ||= at;
+        if (table === 'setting' && key === 'url' && row !== this.url) Object.assign(this, { url: row, visits: [] });
         if (table === 'verdict' && this.recording) this.recording.broken = row.broken;
         else if (table === 'probe') this.probes.push({ ...row, at });
+        else if (table === 'visit') this.visits.push({ at: at - row.ageMs, ms: row.ms, error: row.error });
         else if (table === 'live') this.clear();
         else if (table === 'process') this.set(table, key, this.withLastKnown(key, row));
         else if (NAMES.some(name => name === table)) this.set(/** @type {keyof Tables} */ (table), key, row);
@@ -69,6 +74,7 @@ export class History {
         this.first = Math.max(this.last - KEPT_MS, this.changes.at(-CHANGES_MAX / 2)?.at ?? 0);
         this.changes = this.changes.filter(change => change.at > this.first);
         this.probes = this.probes.filter(probe => probe.at > this.first);
+        this.visits = this.visits.filter(visit => visit.at > this.first);
         this.past = null;
     }
 

@@ -13,6 +13,8 @@ const isReady = part => !troubleAround(part) && (part.actor?.state ?? 'ready') =
 export class IncidentLog {
     /** The start and the recovery time of each actor, as last seen. @type {Map<string, string>} */
     lives = new Map();
+    /** The parts that were seen ready. The rows of a new page arrive one by one, which is no recovery. @type {Set<string>} */
+    wereReady = new Set();
 
     /** Call it after each change of processes or nodes. @param {History} history */
     update(history) {
@@ -21,9 +23,8 @@ export class IncidentLog {
             const known = history.live.incident.get(part.id);
             const lasts = known && !known.until;
             const recoveryMs = this.newRecoveryMs(part, now);
-            const isNewNode = part.trouble === 'NotReady' && !this.lives.has(part.id);
-            if (part.node?.ready) this.lives.set(part.id, '');
-            if (part.trouble && !lasts && !isNewNode) history.set('incident', part.id, { what: part.trouble, since: now, until: 0 });
+            if (isReady(part)) this.wereReady.add(part.id);
+            if (part.trouble && !lasts && this.wereReady.has(part.id)) history.set('incident', part.id, { what: part.trouble, since: now, until: 0 });
             else if (recoveryMs && !part.trouble) history.set('incident', part.id, { what: 'restarted', since: now - recoveryMs, until: now });
             else if (lasts && isReady(part)) history.set('incident', part.id, { ...known, until: now });
         }
@@ -34,7 +35,7 @@ export class IncidentLog {
     newRecoveryMs({ id, actor }, now) {
         if (!actor) return 0;
         const life = `${actor.started} ${actor.recoveryUs}`;
-        const isNew = this.lives.has(id) ? this.lives.get(id) !== life : Math.abs(now - actor.started) < SHOWN_MS;
+        const isNew = this.lives.has(id) ? this.lives.get(id) !== life : actor.restarts > 0 && Math.abs(now - actor.started) < SHOWN_MS;
         this.lives.set(id, life);
         return isNew ? actor.recoveryUs / 1000 : 0;
     }

@@ -6,13 +6,17 @@ import { card, h, table } from './dom.js';
 import { count, duration, number, quote, rate } from './format.js';
 import { describeIncident, lookOf } from './incidents.js';
 import { troubleAround } from './model.js';
+import { ROLES } from './roles.js';
 
 const DELAY_MS = 200;
+const DROPPED = 0.3; // ui_calls.c has it, too
+const LONGEST_S = 3600; // every fault ends by itself
 const FAULTS = [
     { kind: 'kill', label: 'Kill' },
     { kind: 'pause', label: 'Pause' },
     { kind: 'delay', label: 'Delay' },
     { kind: 'partition', label: 'Cut off' },
+    { kind: 'drop', label: 'Lose packets' },
     { kind: 'disk-slow', label: 'Slow disk' },
     { kind: 'stop', label: 'Shut down' },
     { kind: 'power-off', label: 'Power off' },
@@ -23,7 +27,8 @@ const FAULTS = [
 export function causeFault(scene, kind, target) {
     const seconds = scene.choices.faultSeconds;
     const command = `troupectl chaos ${kind} ${quote(target)}`
-        + (['delay', 'disk-slow'].includes(kind) ? ` --delay ${DELAY_MS}ms` : '') + (kind === 'kill' ? '' : ` --for ${seconds}s`);
+        + (['delay', 'disk-slow'].includes(kind) ? ` --delay ${DELAY_MS}ms` : '') + (kind === 'drop' ? ` --probability ${DROPPED}` : '')
+        + (kind === 'kill' ? '' : ` --for ${seconds}s`);
     return actWithCare(scene, command, 'fault', { kind, target, forMs: String(seconds * 1000), delayMs: String(DELAY_MS) });
 }
 
@@ -35,11 +40,11 @@ export const faultButtons = (scene, target, kinds, of) => h('div.buttons', {},
     }, label)));
 
 /** @param {Scene} scene @param {string} target @param {string[]} kinds */
-const breakIt = (scene, target, kinds) => [
+export const breakIt = (scene, target, kinds) => [
     faultButtons(scene, target, kinds),
     h('label.hint', {}, 'A fault ends after ',
         h('select', { value: String(scene.choices.faultSeconds), onchange: event => scene.choose({ faultSeconds: Number(event.target.value) }) },
-            [2, 5, 15, 60].map(seconds => h('option', { value: String(seconds) }, `${seconds} s`)))),
+            [2, 5, 15, 60, LONGEST_S].map(seconds => h('option', { value: String(seconds) }, seconds === LONGEST_S ? 'a click on End' : `${seconds} s`)))),
 ];
 
 /** @param {[string, Content][]} pairs those without a value are left out */
@@ -59,8 +64,11 @@ function partCard(scene, part, links) {
     const hasDisk = part.isMaster || part.name === 'disk';
     const groups = scene.tables.process.get(part.kind === 'process' ? part.name : '')?.groups ?? [];
     return h('section.card.chosen', { key: 'selected' }, heading(scene, actor ? part.id : `${part.kind} ${part.name}`),
+        actor && ROLES[part.name] && h('p.purpose', {}, ROLES[part.name]),
+        part.hasSwitch && ['off', 'unplugged'].includes(scene.tables.machine.get(part.name) ?? '') && h('div.buttons', {}, h('button.primary', { disabled: !scene.isLive,
+            onclick: () => act(scene, `troupectl chaos resume ${part.id}`, 'clear', { target: part.id }) }, 'Switch on')),
         breakIt(scene, part.id, ['kill', 'pause', 'delay', 'partition', hasDisk ? 'disk-slow' : '',
-            ...node?.isDevMachine ? ['stop', 'power-off', 'unplug'] : []]),
+            ...node?.isDevMachine || part.hasSwitch ? ['stop', 'power-off', 'unplug'] : []]),
         facts([
             ['State', troubleAround(part) || lookOf(scene, part).words || 'ready'],
             ['Reason', node?.why],
@@ -92,12 +100,14 @@ function startCard(scene) {
 }
 
 /** @param {Scene} scene */
-function faultsCard(scene) {
+export function faultsCard(scene) {
     const { faults } = scene.model;
+    const end = (/** @type {string} */ name) => act(scene, `troupectl chaos clear ${quote(name)}`, 'clear', { name });
     return faults.length > 0 && card('Active faults',
         h('ul.plain', {}, faults.slice(0, 8).map(fault => h('li', {},
             h('b', {}, fault.kind), ` ${fault.target || [fault.from, fault.to].filter(Boolean).join(' ↔ ') || `process/${fault.process}`}`,
-            fault.until > 0 && h('span.hint', {}, ` ${Math.ceil((fault.until - scene.now) / 1000)} s left`)))),
+            fault.until > 0 && h('span.hint', {}, ` ${Math.ceil((fault.until - scene.now) / 1000)} s left `),
+            scene.isLive && h('button.text', { onclick: () => end(fault.name.split('/')[0]) }, 'End')))),
         scene.isLive && h('div.buttons', {}, h('button', { onclick: () => act(scene, 'troupectl chaos clear', 'clear') }, 'End all faults')));
 }
 

@@ -5,19 +5,21 @@
 import { follow } from './api.js';
 import { clusterView } from './cluster.js';
 import { h, render } from './dom.js';
-import { experimentsView } from './experiments.js';
+import { experimentsView, guideProgress } from './experiments.js';
 import { count } from './format.js';
+import { countSeen } from './guides.js';
 import { History } from './history.js';
 import { IncidentLog } from './incidents.js';
 import { buildModel } from './model.js';
 import { problemsView } from './problems.js';
-import { raftView } from './raft.js';
+import { findElections, raftView } from './raft.js';
 import { requestView } from './request.js';
 import { foot } from './strip.js';
 import { loadLog, workloadsView } from './workloads.js';
 
 const DRAW_APART_MS = 50;
 const PLAY_STEP_MS = 100;
+const REPLAY_STEP_MS = 1200;
 const LOG_EVERY_MS = 2000;
 /** @type {Record<string, (scene: Scene) => import('./dom.js').Tag>} */
 const VIEWS = { Cluster: clusterView, Raft: raftView, Workloads: workloadsView, Request: requestView, Experiments: experimentsView, Problems: problemsView };
@@ -28,7 +30,7 @@ const incidents = new IncidentLog();
 /** @type {Choices} */
 const choices = {
     view: 'Cluster', selected: '', at: null, plays: false, faultSeconds: 5, command: '', error: '',
-    filter: '', pod: '', container: '', previous: false, log: '', trace: null,
+    filter: '', pod: '', container: '', previous: false, log: '', trace: null, podScope: '', podPeers: '', replay: null, guide: null,
 };
 /** @type {'connecting' | 'open' | 'lost' | 'refused'} */
 let connection = 'connecting';
@@ -37,7 +39,7 @@ let drawnAt = 0;
 
 /** Draws at once, because a button of the former picture would act on the former selection. @param {Partial<Choices>} change */
 function choose(change) {
-    Object.assign(choices, change);
+    Object.assign(choices, 'at' in change && { replay: null }, change);
     draw();
 }
 
@@ -45,9 +47,10 @@ function choose(change) {
 function buildScene() {
     if (choices.at !== null) choices.at = Math.max(choices.at, history.first);
     const now = choices.at ?? history.last;
+    if (choices.at === history.first && !history.recording) choices.replay = null; // its election is forgotten
     const tables = history.tablesAt(choices.at);
     const isLive = connection === 'open' && choices.at === null && !history.recording;
-    return { tables, model: buildModel(tables, now), now, width: Math.min(root.clientWidth, 1500) - 32, isLive, choices, choose };
+    return { tables, model: buildModel(tables, now), now, probes: history.probes, width: Math.min(root.clientWidth, 1500) - 32, isLive, choices, choose };
 }
 
 /** @param {Quorum} quorum @returns {[string, string]} a class and a sentence */
@@ -97,7 +100,7 @@ function draw() {
             h('span.tag.summary', { class: look, role: 'status' }, summary),
             h('button.theme', { onclick: toggleTheme, 'aria-label': 'Light or dark', title: 'Light or dark' }, '◐')),
         note && h('p.notice', { class: note[0], role: 'alert' }, note[1]),
-        h('main', { key: choices.view }, VIEWS[choices.view](scene)),
+        h('main', { key: choices.view }, choices.guide && guideProgress(scene, choices.guide), VIEWS[choices.view](scene)),
         foot(scene, history)).children);
     drawnAt = performance.now();
 }
@@ -111,6 +114,12 @@ function drawSoon() {
     }), drawnAt + DRAW_APART_MS - performance.now());
 }
 
+/** It reads the present, also while the page shows the past or is hidden. @param {import('./types.js').GuideRun} run */
+function tickOff(run) {
+    const { live: tables, last: now, probes } = history;
+    run.seen = countSeen({ tables, model: buildModel(tables, now), now, probes, width: 0, isLive: true, choices, choose }, run);
+}
+
 /** Incidents are updated for each point in time at which a part may have changed. @param {string[]} lines */
 function takeLines(lines) {
     let hasChanged = false;
@@ -121,6 +130,7 @@ function takeLines(lines) {
         if (line[1] === 'recording') Object.assign(choices, { at: history.first, plays: !matchMedia('(prefers-reduced-motion)').matches });
     }
     if (hasChanged) incidents.update(history);
+    if (choices.guide) tickOff(choices.guide);
     history.trim();
     connection = 'open';
     drawSoon();
@@ -133,9 +143,14 @@ function play() {
     choose(at < history.last ? { at } : { at: history.recording ? history.last : null, plays: false });
 }
 
+function replayStep() {
+    if (choices.replay !== null && choices.replay < findElections(buildScene())[0].length) choose({ replay: choices.replay + 1 });
+}
+
 addEventListener('resize', drawSoon);
 addEventListener('keydown', event => event.key === 'Escape' && choose({ selected: '' }));
 setInterval(play, PLAY_STEP_MS);
+setInterval(replayStep, REPLAY_STEP_MS);
 setInterval(() => choices.pod && loadLog(buildScene()), LOG_EVERY_MS);
 draw();
 follow(takeLines, state => {

@@ -14,6 +14,8 @@ const STATE_WORDS = {
     backoff: 'restarting', starting: 'restarting', stopping: 'stopping', paused: 'paused',
     gone: 'not reachable', silent: 'does not answer',
 };
+/** @type {Record<string, string>} */
+const SWITCH_WORDS = { off: 'switched off', stopping: 'shutting down', booting: 'booting', unplugged: 'unplugged' };
 const NODE_ROLES = ['kubelet', 'runtime', 'host', 'proxy', 'dns'];
 const SPARED_ROLES = ['cli', 'admin', 'chaos']; // by the faults of messages
 const LOST_MS = 1000; // the leader has had no answer of a member for so long
@@ -116,12 +118,12 @@ export const machineOf = part => (part.parent ? machineOf(part.parent) : part);
 function memberOf(model, tables, name, kind) {
     const row = tables.member.get(name);
     const store = model.parts.get(`store/${name}`);
-    const trouble = store ? troubleAround(store) : 'not reachable';
+    const trouble = SWITCH_WORDS[tables.machine.get(name) ?? ''] ?? (store ? troubleAround(store) : 'not reachable');
     return { name, kind, row, now: row?.transitions.at(-1), trouble, machine: store && machineOf(store) };
 }
 
 /** A member with one of these troubles takes no part in the quorum. @param {Member} member */
-export const isDown = member => [...Object.values(STATE_WORDS), 'cut off', 'crashed'].includes(member.trouble);
+export const isDown = member => [...Object.values(STATE_WORDS), ...Object.values(SWITCH_WORDS), 'cut off', 'crashed'].includes(member.trouble);
 
 /** @param {Model} model @param {Tables} tables @returns {Quorum} */
 function quorumOf(model, tables) {
@@ -148,6 +150,11 @@ export function buildModel(tables, now) {
     for (const [name, node] of tables.node) addPart(model, 'machine', `node/${name}`).node = node;
     const machines = () => [...model.parts.values()].filter(part => part.kind === 'machine');
     for (const machine of machines()) findTrouble(model, machine);
+    for (const [name, state] of tables.machine) {
+        const machine = addPart(model, 'machine', `node/${name}`);
+        machine.hasSwitch = true;
+        machine.trouble = SWITCH_WORDS[state] ?? machine.trouble;
+    }
     model.quorum = quorumOf(model, tables);
     for (const member of model.quorum.members.filter(one => !one.machine))
         Object.assign(addPart(model, 'machine', `node/${member.name}`), { isMaster: true, trouble: member.trouble });

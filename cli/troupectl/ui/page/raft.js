@@ -13,7 +13,7 @@ const APART_MS = 2000; // steps further apart belong to different elections
 /** @param {Scene} scene @param {Member} member */
 function memberCard(scene, member) {
     const { row, now, machine } = member;
-    const leads = member === scene.model.quorum.leader;
+    const leads = now?.role === 'leader' && (scene.choices.replay !== null || member === scene.model.quorum.leader);
     return h('section.card.member', { key: member.name, 'data-id': member.name, class: member.trouble ? 'bad' : leads && 'leads' },
         h('h2', {}, member.name, h('span.tag', { class: member.trouble ? 'bad' : leads && 'leads' }, member.trouble || now?.role || 'starting')),
         facts([
@@ -74,13 +74,13 @@ function describeStep(step, before) {
 /** @param {Scene} scene @param {Member} member */
 function stepsOf({ tables }, member) {
     const steps = (member.row?.transitions ?? []).map((step, i, all) =>
-        ({ at: step.at, member, text: describeStep(step, all[i - 1]), look: step.role === 'leader' ? 'leads' : '' }));
+        ({ at: step.at, member, step, text: describeStep(step, all[i - 1]), look: step.role === 'leader' ? 'leads' : '' }));
     const incidents = [member.machine?.id ?? '', `store/${member.name}`].flatMap(id => tables.incident.get(id) ?? []);
-    return [...incidents.map(({ since, what }) => ({ at: since, member, text: what, look: 'bad' })), ...steps];
+    return [...incidents.map(({ since, what }) => ({ at: since, member, step: undefined, text: what, look: 'bad' })), ...steps];
 }
 
-/** @param {Scene} scene */
-function electionsCard(scene) {
+/** Returns the steps of each election, the latest election first. @param {Scene} scene */
+export function findElections(scene) {
     const { members } = scene.model.quorum;
     // Within one millisecond, a request comes before its answers.
     const order = (/** @type {{text: string}} */ { text }) => ['asks whether', 'asks for', 'votes', 'leads', 'follows'].findIndex(verb => text.startsWith(verb));
@@ -90,15 +90,39 @@ function electionsCard(scene) {
     for (const [i, step] of steps.entries())
         if (step.at - steps[i - 1]?.at <= APART_MS) elections[0].push(step);
         else elections.unshift([step]);
-    const rows = elections.flatMap(election => election.map((step, i) => [
+    return elections;
+}
+
+/** Returns the member as it was after these steps of an election.
+ * @param {Member} member @param {ReturnType<typeof findElections>[0]} election @param {number} len @returns {Member} */
+function memberAfter(member, election, len) {
+    const own = election.slice(0, len).filter(one => one.member === member);
+    const before = member.row?.transitions.findLast(step => step.at < election[0].at);
+    const last = own.at(-1);
+    return { ...member, now: own.findLast(one => one.step)?.step ?? before, trouble: last && !last.step ? last.text : '' };
+}
+
+/** @param {Scene} scene @param {ReturnType<typeof findElections>} elections */
+function electionsCard(scene, elections) {
+    const { members } = scene.model.quorum;
+    const { replay } = scene.choices;
+    const rows = (replay === null ? elections : [elections[0].slice(0, replay)]).flatMap(election => election.map((step, i) => [
         i ? h('span.hint', {}, `+${Math.round(step.at - election[0].at)} ms`) : h('b', {}, clock(step.at)),
         ...members.map(member => member === step.member && h('span.tag', { class: step.look }, step.text))]));
-    return card('Elections step by step, the latest first', table(['Time', ...members.map(member => member.name)], rows, 'elections'));
+    return card('Elections step by step, the latest first',
+        elections.length > 0 && h('div.buttons', {}, replay === null
+            ? h('button', { onclick: () => scene.choose({ replay: 1, at: scene.now, plays: false }) }, 'Replay in slow motion')
+            : h('button', { onclick: () => scene.choose({ replay: null }) }, 'End the replay')),
+        table(['Time', ...members.map(member => member.name)], rows, 'elections'));
 }
 
 /** @param {Scene} scene */
 export function raftView(scene) {
     const { members } = scene.model.quorum;
     if (!members.length) return card('Raft', h('p', {}, 'No member of the store has reported yet.'));
-    return h('div.stack.raft', {}, h('div.cards', {}, members.map(member => memberCard(scene, member))), logsCard(scene), electionsCard(scene));
+    const elections = findElections(scene);
+    const { replay } = scene.choices;
+    const shown = replay === null ? members : members.map(member => memberAfter(member, elections[0], replay));
+    return h('div.stack.raft', {}, h('div.cards', {}, shown.map(member => memberCard(scene, member))),
+        replay === null && logsCard(scene), electionsCard(scene, elections));
 }

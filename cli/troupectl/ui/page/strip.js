@@ -1,59 +1,62 @@
 // The foot of the page: a client's requests with their gaps, and the time slider.
-/** @import {Probe, Scene} from './types.js' */
+/** @import {Scene} from './types.js' */
 /** @import {History} from './history.js' */
 import { call } from './api.js';
 import { h } from './dom.js';
-import { clock, duration } from './format.js';
+import { clock, duration, percent } from './format.js';
+import { OVERDUE_MS, SLOW_MS, findGaps, findOutages, longestOf } from './gaps.js';
 
 const WINDOW_MS = 30e3;
-const SLOW_MS = 100;
-const OVERDUE_MS = 800; // requests are at most 500 ms apart
 
-/**
- * Returns the times in which no request succeeded. A gap begins with the first request that fails or
- * is slow, and ends with the next answer. A recording has only the times of successes.
- * @param {Probe[]} probes @param {number} now @param {boolean} isRecorded
- */
-export function findGaps(probes, now, isRecorded) {
-    const gaps = [];
-    let since = 0;
-    for (const [i, probe] of probes.entries()) {
-        if (probe.error || probe.ms > SLOW_MS) since ||= probe.at - probe.ms;
-        if (isRecorded && probe.at - probes[i - 1]?.at > OVERDUE_MS) since = probes[i - 1].at;
-        if (probe.error || !since) continue;
-        gaps.push({ since, until: probe.at });
-        since = 0;
-    }
-    const last = probes.at(-1)?.at ?? now;
-    if (since || now - last > OVERDUE_MS) gaps.push({ since: since || last, until: now });
-    return gaps;
-}
+/** @param {number} at @param {number} now */
+const xOf = (at, now) => (((at - now + WINDOW_MS) / WINDOW_MS) * 1000).toFixed(1);
+
+/** An answer's height is its latency. @param {number} from @param {number} to @param {number} ms @param {number} now */
+const bar = (from, to, ms, now) => `M${xOf(from, now)} 30v-${Math.min(28, 8 + 7 * Math.log10(1 + ms)).toFixed(0)}H${xOf(to, now)}V30z`;
+
+/** @param {{since: number, until: number}[]} gaps @param {string[]} answers @param {{at: number, error: string}[]} all @param {number} now */
+const drawing = (gaps, answers, all, now) => h('svg', { viewBox: '0 0 1000 30', preserveAspectRatio: 'none', 'aria-hidden': 'true' },
+    gaps.map(gap => h('rect', { x: xOf(gap.since, now), y: 0, width: Math.max(((gap.until - gap.since) / WINDOW_MS) * 1000, 3), height: 30 })),
+    h('path.good', { d: answers.join('') }), h('path.failed', { d: all.map(one => (one.error ? `M${xOf(one.at, now)} 0v30` : '')).join('') }));
+
+/** @param {number} ms */
+const gapText = ms => h('span.gap', { class: ms > 0 && 'bad' }, ms ? `longest gap ${duration(ms)}` : 'no gap');
 
 /** @param {Scene} scene @param {History} history */
 function requests(scene, history) {
     const { now } = scene;
     const probes = history.probes.filter(probe => probe.at <= now && probe.at > now - 2 * WINDOW_MS);
     const gaps = findGaps(probes, now, Boolean(history.recording)).filter(gap => gap.until > now - WINDOW_MS);
-    const x = (/** @type {number} */ at) => (((at - now + WINDOW_MS) / WINDOW_MS) * 1000).toFixed(1);
-    // An answer is drawn until the next request begins, and its height is its latency.
+    // An answer is drawn until the next request begins.
     const answers = probes.map((probe, i) => {
         const end = Math.min(probes[i + 1]?.at - probes[i + 1]?.ms || now, probe.at + OVERDUE_MS);
-        return probe.error ? '' : `M${x(probe.at - Math.min(probe.ms, SLOW_MS))} 30v-${Math.min(28, 8 + 7 * Math.log10(1 + probe.ms)).toFixed(0)}H${x(end)}V30z`;
+        return probe.error ? '' : bar(probe.at - Math.min(probe.ms, SLOW_MS), end, probe.ms, now);
     });
-    const failures = probes.map(probe => (probe.error ? `M${x(probe.at)} 0v30` : ''));
-    const longest = Math.max(0, ...gaps.map(gap => gap.until - gap.since));
     const last = probes.at(-1);
     const writes = scene.tables.setting.has('writes');
     return h('div.strip', {},
         h('div.row', {},
-            h('span', {}, h('b', {}, 'Requests '), h('span.hint', {}, 'of a client in the last 30 s: '),
-                h('span.gap', { class: longest > 0 && 'bad' }, longest ? `longest gap ${duration(longest)}` : 'no gap'),
+            h('span', {}, h('b', {}, 'Requests '), h('span.hint', {}, 'to the API in the last 30 s: '), gapText(longestOf(gaps)),
                 h('span.hint.last', {}, last?.error ? `; ${last.error}` : last?.server && `; ${duration(last.ms)} at ${last.server}`)),
             !history.recording && h('label', {}, h('input', { type: 'checkbox', checked: writes, disabled: !scene.isLive,
                 onchange: () => call('probe', { writes: String(!writes) }) }), ' write')),
-        h('svg', { viewBox: '0 0 1000 30', preserveAspectRatio: 'none', 'aria-hidden': 'true' },
-            gaps.map(gap => h('rect', { x: x(gap.since), y: 0, width: Math.max(((gap.until - gap.since) / WINDOW_MS) * 1000, 3), height: 30 })),
-            h('path.good', { d: answers.join('') }), h('path.failed', { d: failures.join('') })));
+        drawing(gaps, answers, probes, now));
+}
+
+/** @param {Scene} scene @param {History} history */
+function service({ now, tables, isLive, choose }, history) {
+    const url = String(tables.setting.get('url') ?? '');
+    const visits = history.visits.filter(visit => visit.at <= now && visit.at > now - WINDOW_MS);
+    const gaps = findOutages(visits);
+    const answers = visits.map((visit, i) => (visit.error ? '' : bar(visit.at, visits[i + 1]?.at ?? visit.at, visit.ms, now)));
+    const onchange = async (/** @type {Event} */ event) =>
+        choose({ error: (await call('url', { url: /** @type {HTMLInputElement} */ (event.target).value.trim() })).error ?? '' });
+    return h('div.strip.service', {},
+        h('div.row', {},
+            h('input', { type: 'text', value: url, disabled: !isLive, onchange, 'aria-label': 'Your URL', placeholder: 'Your URL, such as localhost:8080' }),
+            visits.length > 0 && h('span', {}, `${percent(visits.filter(visit => !visit.error).length, visits.length)} available, `, gapText(longestOf(gaps)),
+                h('span.hint', {}, visits.at(-1)?.error && `; ${visits.at(-1)?.error}`))),
+        drawing(gaps, answers, visits, now));
 }
 
 /** @param {Scene} scene @param {History} history */
@@ -80,4 +83,4 @@ export const foot = (scene, history) => h('footer', {},
     (scene.choices.command || scene.choices.error) && h('div.row.command', { key: 'command' },
         h('code', { tabindex: 0 }, scene.choices.command), h('span.bad', { role: 'alert' }, scene.choices.error),
         h('button.text', { onclick: () => scene.choose({ command: '', error: '' }) }, 'Hide')),
-    h('div.time', { key: 'time' }, requests(scene, history), slider(scene, history)));
+    h('div.time', { key: 'time' }, requests(scene, history), !history.recording && service(scene, history), slider(scene, history)));

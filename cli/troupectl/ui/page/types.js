@@ -41,6 +41,8 @@
  * @typedef {{id: string, severity: string, subject: string, name: string, message: string,
  *            nextStep: string}} Problem
  * @typedef {{at: number, ms: number, server: string, error: string}} Probe
+ * @typedef {{at: number, ms: number, error: string}} Visit A request to the user's URL, sent `at` that time.
+ * @typedef {{address: string, requests?: number, failures?: number, longestGapMillis?: number}} Availability
  *
  * @typedef {{name: string, action: string, target: string, atMillis?: number, detectedMillis?: number,
  *            recoveredMillis?: number, message?: string}} Strike
@@ -48,6 +50,7 @@
  * @property {{name: string, creationTimestamp: string}} metadata
  * @property {{duration?: string, faults?: {name: string, action: string, for?: string}[]}} spec
  * @property {{phase?: string, verdict?: string, message?: string, startTime?: string, faults?: Strike[],
+ *             availability?: Availability[],
  *             invariants?: {name: string, holds?: boolean, checked?: number, message?: string}[],
  *             errors?: {source: string, message: string, count: number}[]}} [status]
  *
@@ -63,7 +66,8 @@
  * @property {Map<string, EventRow>} event
  * @property {Map<string, ExperimentRow>} experiment
  * @property {Map<string, {count: number, first: Problem[]}>} problems one row, with the key ''
- * @property {Map<string, boolean>} setting
+ * @property {Map<string, boolean | string>} setting
+ * @property {Map<string, string>} machine the state of each machine of `troupe dev --containers`
  * @property {Map<string, Incident>} incident the latest of each part
  */
 
@@ -79,6 +83,7 @@
  * @property {ActorRow} [actor]
  * @property {NodeRow} [node]
  * @property {boolean} [isMaster]
+ * @property {boolean} [hasSwitch] it is a machine of `troupe dev --containers`
  *
  * @typedef {{id: string, a: string, b: string, rate: number, back: number, waitUs: number,
  *            trouble: string}} Link `rate` is from a to b, `back` from b to a.
@@ -112,11 +117,25 @@
  * @property {boolean} previous shows the log of the container's previous run
  * @property {string} log
  * @property {{id: string, hops: Hop[]} | null} trace
+ * @property {string} podScope a label of the selected pod, whose pods a fault hits; '': only that pod
+ * @property {string} podPeers a label of the pods from which it is cut off; '': all
+ * @property {number | null} replay how many steps of the latest election are shown; null: all
+ * @property {GuideRun | null} guide
+ *
+ * @typedef {object} GuideRun A guided experiment that the user has started.
+ * @property {string} guide its name
+ * @property {string} experiment
+ * @property {number} since
+ * @property {string} leader of the store, at its start
+ * @property {number} term at its start
+ * @property {string} node that it hits
+ * @property {number} seen how many of its expectations have come true
  *
  * @typedef {object} Scene All that a view gets.
  * @property {Tables} tables
  * @property {Model} model
  * @property {number} now
+ * @property {Probe[]} probes
  * @property {number} width of the page, in pixels
  * @property {boolean} isLive calls are possible
  * @property {Choices} choices

@@ -3,7 +3,7 @@
 import { call } from './api.js';
 import { card, h, table } from './dom.js';
 import { byName, clock, count, halves, number, quote } from './format.js';
-import { facts } from './inspector.js';
+import { breakIt, facts, faultsCard } from './inspector.js';
 
 const SHOWN = { deployments: 12, nodes: 12, dots: 120, pods: 40, events: 20 };
 let isLogAwaited = false; // a node that does not answer must not use up the browser's connections
@@ -31,7 +31,7 @@ const passes = ({ choices }, ...texts) => texts.some(text => text.toLowerCase().
 
 /** @param {Scene} scene @param {string} key */
 function selectPod(scene, key) {
-    scene.choose({ pod: key, container: scene.tables.pod.get(key)?.containers[0] ?? '', previous: false, log: '' });
+    scene.choose({ pod: key, container: scene.tables.pod.get(key)?.containers[0] ?? '', previous: false, log: '', podScope: '', podPeers: '' });
     loadLog(scene);
 }
 
@@ -99,6 +99,20 @@ function eventsCard(scene) {
             !pod && h('div.hint', {}, `${event.kind} ${event.name}`), h('div', {}, event.message)))));
 }
 
+/** A simulated pod has no processes and no network. @param {Scene} scene @param {PodRow} pod */
+function podFaults(scene, pod) {
+    const { pod: key, podScope, podPeers } = scene.choices;
+    const [namespace] = halves(key);
+    const isReal = !scene.tables.node.get(pod.node)?.simulated;
+    const others = [...scene.tables.pod].filter(([name]) => halves(name)[0] === namespace).flatMap(([, other]) => other.labels);
+    const target = `pods/${podScope ? `${namespace}/${podScope}` : key}${podPeers && `:pods/${namespace}/${podPeers}`}`;
+    const choice = (/** @type {string} */ text, /** @type {'podScope' | 'podPeers'} */ name, /** @type {string} */ first, /** @type {string[]} */ labels) =>
+        h('label.hint', {}, text, h('select', { value: scene.choices[name], onchange: event => scene.choose({ [name]: event.target.value }) },
+            h('option', { value: '' }, first), [...new Set(labels)].sort().slice(0, SHOWN.dots).map(label => h('option', { value: label }, `pods with ${label}`))));
+    return h('div', {}, choice('Hit ', 'podScope', 'this pod', pod.labels), isReal && choice(' and traffic with ', 'podPeers', 'anything', others),
+        breakIt(scene, target, !isReal ? ['kill'] : podPeers ? ['partition', 'drop'] : ['kill', 'pause', 'delay', 'partition', 'drop']));
+}
+
 /** @param {Scene} scene */
 function podCard(scene) {
     const { pod: key, container, previous, log } = scene.choices;
@@ -113,6 +127,7 @@ function podCard(scene) {
         pod ? facts([['Status', pod.status], ['Why it waits', pod.why], ['Node', pod.node], ['Deployment', pod.deployment], ['Labels', pod.labels.join(', ')]])
             : h('p', {}, 'The pod is deleted.'),
         pod && scene.isLive && [
+            podFaults(scene, pod),
             h('div.row', {},
                 h('label', {}, 'Log of ', h('select', { value: container, onchange: event => change({ container: event.target.value }) },
                     pod.containers.map(one => h('option', { value: one }, one)))),
@@ -128,4 +143,4 @@ export const workloadsView = scene => h('div.with-side.wide', {},
         h('input.filter', { type: 'search', placeholder: 'Filter by name, node, status or label', 'aria-label': 'Filter',
             value: scene.choices.filter, oninput: event => scene.choose({ filter: event.target.value }) }),
         deploymentsCard(scene), nodesCard(scene), podsCard(scene)),
-    h('aside', { 'aria-label': 'pod and events' }, scene.choices.pod && podCard(scene), eventsCard(scene)));
+    h('aside', { 'aria-label': 'pod and events' }, scene.choices.pod && podCard(scene), faultsCard(scene), eventsCard(scene)));

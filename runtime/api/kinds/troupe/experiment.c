@@ -3,6 +3,7 @@
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/format/duration.h"
+#include "runtime/format/ip.h"
 #include "troupe/experiments.pb-c.h"
 
 // ---- defaults and validation --------------------------------------------------------------------
@@ -45,21 +46,24 @@ static void check_pod_targets(field_errors_t *e, const path_t *path,
                               const Experiments__ExperimentFault *f) {
     for (size_t i = 0; i < f->n_targets; i++) {
         const char *target = f->targets[i];
+        experiment_target_t pods;
+        why_t why;
         const bool is_of_pods = has_prefix(target, EXPERIMENT_PODS);
         if (is_of_pods != has_prefix(f->targets[0], EXPERIMENT_PODS))
             tell_invalid(e, PATH_AT(path, i), target, "pods need a fault of their own");
-        else if (is_of_pods && !strchr(target + strlen(EXPERIMENT_PODS), '/'))
-            tell_invalid(e, PATH_AT(path, i), target, "must be pods/NAMESPACE/PATTERN");
-        else if (is_of_pods && !kind_has_word("kill partition drop", or_empty(f->action)))
-            tell_invalid(e, PATH_AT(path, i), target, "the actions for pods are kill, partition and drop");
+        else if (is_of_pods &&
+                 experiment_read_pods(e->arena, target, or_empty(f->action), &pods, &why))
+            tell_invalid(e, PATH_AT(path, i), target, arena_strdup(e->arena, why.text));
     }
 }
 
 static void check_fault(field_errors_t *e, const path_t *path,
                         const Experiments__ExperimentFault *f) {
-    static const char *const actions[] = {"cpu",   "crash",     "delay", "disk-full", "disk-slow",
-                                          "drop",  "duplicate", "hang",  "kill",      "partition",
-                                          "pause", "power-off", "reorder", "skew", "stop", "unplug", NULL};
+    static const char *const actions[] = {"cpu",       "crash",     "delay",     "disk-full",
+                                          "disk-slow", "drop",      "duplicate", "hang",
+                                          "kill",      "partition", "pause",     "power-off",
+                                          "reorder",   "skew",      "stop",      "unplug",
+                                          NULL};
     check_enum(e, PATH(path, "action"), f->action, actions);
     if (!f->n_targets) tell_required(e, PATH(path, "targets"), "");
     if (f->n_targets > EXPERIMENT_TARGETS_MAX)
@@ -75,12 +79,36 @@ static void check_fault(field_errors_t *e, const path_t *path,
                          "must be above 0 and at most 1");
 }
 
+static void check_address(field_errors_t *e, const path_t *path, const char *text) {
+    experiment_address_t address;
+    why_t why;
+    if (experiment_read_address(e->arena, text, &address, &why))
+        tell_invalid(e, path, text, arena_strdup(e->arena, why.text));
+    else if (!ip_parse(address.url.host).family)
+        tell_invalid(e, path, text, "must have an IP address or localhost; put a name into `host`");
+}
+
+static void check_demands(field_errors_t *e, const path_t *path,
+                          const Experiments__ExperimentCheck *c) {
+    check_duration(e, PATH(path, "maxGap"), c->maxgap, false);
+    if (c->has_minavailability && !(c->minavailability >= 0 && c->minavailability <= 100))
+        tell_invalid_raw(e, PATH(path, "minAvailability"),
+                         arena_printf(e->arena, "%g", c->minavailability), "must be 0 to 100");
+    if (!streq(or_empty(c->type), "HTTP") &&
+        (c->has_minavailability || !is_empty(c->maxgap) || !is_empty(c->host)))
+        tell_forbidden(e, path, "host, minAvailability and maxGap are for the type HTTP");
+}
+
+// Earlier releases have stored any address, and those objects must stay writable.
 static void check_check(field_errors_t *e, const path_t *path,
-                        const Experiments__ExperimentCheck *c) {
+                        const Experiments__ExperimentCheck *c, bool is_new) {
     static const char *const types[] = {"API", "HTTP", "Replicas", NULL};
     check_enum(e, PATH(path, "type"), c->type, types);
     if (streq(or_empty(c->type), "HTTP") && is_empty(c->address))
         tell_required(e, PATH(path, "address"), "the ADDRESS:PORT that must answer");
+    else if (streq(or_empty(c->type), "HTTP") && is_new)
+        check_address(e, PATH(path, "address"), c->address);
+    check_demands(e, path, c);
     if (streq(or_empty(c->type), "Replicas") && is_empty(c->name))
         tell_required(e, PATH(path, "name"), "the Deployment, StatefulSet or DaemonSet");
 }
@@ -104,7 +132,7 @@ static void experiment_validate(const ProtobufCMessage *obj, const ProtobufCMess
     if (spec->n_steadystate > EXPERIMENT_CHECKS_MAX)
         tell_too_many(e, PATH(path, "steadyState"), spec->n_steadystate, EXPERIMENT_CHECKS_MAX);
     for (size_t i = 0; i < spec->n_steadystate; i++)
-        check_check(e, PATH_AT(PATH(path, "steadyState"), i), spec->steadystate[i]);
+        check_check(e, PATH_AT(PATH(path, "steadyState"), i), spec->steadystate[i], !old);
 }
 
 // ---- preparation --------------------------------------------------------------------------------
@@ -133,6 +161,9 @@ CELL(experiment_verdict, Experiments__Experiment) { return o->status ? o->status
 CELL(experiment_faults, Experiments__Experiment) {
     return cell_number(a, o->status ? (int64_t)o->status->n_faults : 0);
 }
+CELL(experiment_availability, Experiments__Experiment) {
+    return o->status ? experiment_print_availability(a, o->status) : NULL;
+}
 CELL(experiment_message, Experiments__Experiment) { return o->status ? o->status->message : NULL; }
 static const column_t experiment_columns[] = {
     COLUMN_NAME,
@@ -140,6 +171,7 @@ static const column_t experiment_columns[] = {
     {"Verdict", "How the cluster fared.", 0, experiment_verdict},
     {"Faults", "Faults set by now.", 0, experiment_faults},
     COLUMN_AGE,
+    {"Availability", "How the addresses of steadyState have answered.", 0, experiment_availability},
     {"Message", "What is to be said of it.", 1, experiment_message},
     COLUMNS_END,
 };

@@ -1,0 +1,27 @@
+#include "actors/chaos/availability.h"
+#include "actors/chaos/experiment_plan.h"
+
+void availability_add(availability_t *self, int64_t sent_ms, bool is_good) {
+    self->requests++;
+    self->failures += !is_good;
+    if (!self->is_in_gap) self->gap_since_ms = sent_ms;
+    if (sent_ms - self->gap_since_ms > self->longest_gap_ms)
+        self->longest_gap_ms = sent_ms - self->gap_since_ms;
+    self->is_in_gap = !is_good;
+}
+
+const char *availability_judge(const availability_t *self,
+                               const Experiments__ExperimentCheck *check, arena_t *arena) {
+    if (is_empty(check->maxgap) && !check->has_minavailability) return NULL;
+    if (!self->requests) return arena_printf(arena, "%s was not measured", check->address);
+    const double percent =
+        100.0 * (double)(self->requests - self->failures) / (double)self->requests;
+    if (!is_empty(check->maxgap) && self->longest_gap_ms > duration_ms(check->maxgap))
+        return arena_printf(arena, "%s had a gap of %.1f s, but maxGap is %s", check->address,
+                            (double)self->longest_gap_ms / 1000, check->maxgap);
+    if (check->has_minavailability && percent < check->minavailability)
+        return arena_printf(arena, "%s failed %lld of %lld requests, but minAvailability is %g",
+                            check->address, (long long)self->failures, (long long)self->requests,
+                            check->minavailability);
+    return NULL;
+}

@@ -1,0 +1,17 @@
+// availability - sums up the requests to one address of an Experiment, and judges them. Pure.
+#pragma once
+#include "runtime/base/arena.h"
+#include "troupe/experiments.pb-c.h"
+
+typedef struct {
+    int64_t requests, failures, longest_gap_ms;
+    int64_t gap_since_ms; // when the first of the present failures was sent
+    bool is_in_gap;
+} availability_t;
+
+// Call it in the order in which the requests were sent. A gap lasts from the first failed request
+// until the next good one was sent.
+void availability_add(availability_t *self, int64_t sent_ms, bool is_good);
+// Returns which demand of the check is missed, in the arena; NULL: none.
+const char *availability_judge(const availability_t *self,
+                               const Experiments__ExperimentCheck *check, arena_t *arena);

@@ -1,0 +1,100 @@
+#include "actors/kubelet/chaos/fault_script.h"
+#include "runtime/actor/targets.h"
+#include "runtime/base/hash.h"
+#include "runtime/format/ip.h"
+
+enum { PER_MILLE = 1000, PEERS_MAX = 1000 };
+
+typedef struct {
+    const char *begin, *end; // shell commands
+} fault_commands_t;
+
+const char *fault_script_id(arena_t *arena, const char *name) {
+    return arena_printf(arena, "fault_%016llx",
+                        (unsigned long long)hash_fnv64a(name, strlen(name)));
+}
+
+// ---- lost packets -------------------------------------------------------------------------------
+
+static void add_rule(text_t *rules, const char *device, const char *peers, uint32_t per_mille) {
+    text_addf(rules, "%s != \"lo\" meta nfproto @active%s", device, peers);
+    if (per_mille < PER_MILLE) text_addf(rules, " numgen random mod %d < %u", PER_MILLE, per_mille);
+    text_add(rules, " drop\n");
+}
+
+static void add_chain(text_t *rules, const Api__PodFault *fault, bool is_input) {
+    const char *device = is_input ? "iifname" : "oifname";
+    text_addf(rules, "chain %1$s {\ntype filter hook %1$s priority raw\n",
+              is_input ? "input" : "output");
+    if (!fault->has_peers) add_rule(rules, device, "", fault->per_mille);
+    for (ip_family_t family = IP_V4; fault->has_peers && family <= IP_V6; family++) {
+        text_t list = {.arena = rules->arena};
+        for (size_t i = 0; i < fault->n_peers; i++)
+            if (ip_parse(fault->peers[i]).family == family)
+                text_addf(&list, "%s%s", list.len ? ", " : "",
+                          ip_print(rules->arena, ip_parse(fault->peers[i])));
+        if (list.len)
+            add_rule(rules, device,
+                     arena_printf(rules->arena, " %s %s { %s }", family == IP_V4 ? "ip" : "ip6",
+                                  is_input ? "saddr" : "daddr", list.at),
+                     fault->per_mille);
+    }
+    text_add(rules, "}\n");
+}
+
+static fault_commands_t lose_packets(arena_t *arena, const Api__PodFault *fault) {
+    const char *id = fault_script_id(arena, fault->name);
+    text_t rules = {.arena = arena};
+    text_addf(&rules,
+              "nft 'table inet %1$s {\nset active {\ntype nf_proto\nflags timeout\n"
+              "elements = { ipv4 timeout %2$us%3$ums, ipv6 timeout %2$us%3$ums }\n}\n",
+              id, fault->for_ms / 1000, fault->for_ms % 1000);
+    add_chain(&rules, fault, true);
+    if (!fault->only_incoming) add_chain(&rules, fault, false);
+    text_add(&rules, "}'");
+    return (fault_commands_t){.begin = rules.at,
+                              .end = arena_printf(arena, "nft delete table inet %s", id)};
+}
+
+// ---- the other faults ---------------------------------------------------------------------------
+
+// A second pass finds the processes that were started during the first.
+#define SIGNAL_ALL(signal)                                                         \
+    "for p in /proc/[0-9]*; do [ $p/ns/ipc -ef /proc/self/fd/3 ] && kill -" signal \
+    " ${p#/proc/}; "                                                               \
+    "done 2> /dev/null; true"
+static const fault_commands_t freeze = {.begin = SIGNAL_ALL("STOP") "; " SIGNAL_ALL("STOP"),
+                                        .end = SIGNAL_ALL("CONT")};
+
+static fault_commands_t delay_packets(arena_t *arena, const Api__PodFault *fault) {
+    return (fault_commands_t){
+        .begin =
+            arena_printf(arena,
+                         "said=$(tc qdisc add dev eth0 root netem delay %ums %ums limit 100000 "
+                         "2>&1) || { echo \"a delay needs tc, the kernel module sch_netem, and "
+                         "a pod that has no delay yet: $said\" >&2; false; }",
+                         fault->delay_ms, fault->jitter_ms),
+        .end = "tc qdisc delete dev eth0 root netem"};
+}
+
+err_t fault_script_print(text_t *out, const Api__PodFault *fault, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    fault_commands_t commands;
+    if (!fault->for_ms || fault->for_ms > FAULT_FOR_MAX_MS || fault->n_peers > PEERS_MAX)
+        return why_set(why, ERR_BAD_REQUEST, "a fault lasts up to an hour, and has up to %d peers",
+                       PEERS_MAX);
+    if (streq(fault->action, "partition") || streq(fault->action, "drop"))
+        commands = lose_packets(&arena, fault);
+    else if (streq(fault->action, "pause"))
+        commands = freeze;
+    else if (streq(fault->action, "delay"))
+        commands = delay_packets(&arena, fault);
+    else
+        return why_set(why, ERR_BAD_REQUEST, "pods have no fault \"%.50s\"", fault->action);
+    text_addf(out,
+              "trap '' TERM HUP\n{ %s\n} || { rm -f \"$0\"; exit 1; }\n"
+              "{ timeout -s KILL %u.%03u head -c 1 <&%d; %s; rm -f \"$0\"; } > /dev/null 2>&1 &\n",
+              commands.begin, fault->for_ms / 1000, fault->for_ms % 1000, FAULT_SCRIPT_END_FD,
+              commands.end);
+    return ERR_OK;
+}

@@ -1,0 +1,32 @@
+// Says in one sentence what the actors of each role do.
+
+/** @type {Record<string, string>} */
+export const ROLES = {
+    admin: 'Is a command of troupe that is connected to the cluster.',
+    apiserver: 'Checks each request, writes objects to the store, and sends their changes to watchers.',
+    backup: 'Saves snapshots of the store, and sends them to the backup repository.',
+    chaos: 'Runs Experiments: it causes their faults, and checks that the cluster recovers.',
+    cli: 'Is a troupectl that is connected to the cluster, such as the one that serves this page.',
+    controllers: 'Makes the cluster match its objects, such as the number of pods of a Deployment.',
+    disk: 'Writes the log of its store member to the disk, and confirms it after a sync.',
+    dns: 'Answers the DNS queries of the pods on its node.',
+    gateway: 'Serves the Kubernetes API over HTTPS, and passes each request to an API server.',
+    host: 'Does the work of its node that can block: folders, mounts and cgroups.',
+    informers: 'Keeps the cache of objects that the actors of its process share.',
+    ingress: 'Configures the HAProxy that serves Ingresses and Gateways on its node.',
+    kubelet: 'Starts an actor for each pod of its node, and reports the status of the node.',
+    link: 'Carries messages between its process and other processes.',
+    machines: 'Admits the machines that join, and gives them their keys.',
+    moved: 'Stands for an actor that has moved to another process.',
+    pod: 'Starts, probes and restarts the containers of one pod.',
+    policy: 'Enforces the NetworkPolicies of the pods on its node.',
+    port: 'Serves the network ports of its node, such as that of the kubelet.',
+    proxy: 'Writes the rules that lead the addresses of Services to their pods.',
+    runtime: 'Passes the calls for containers and images on to containerd.',
+    scheduler: 'Chooses a node for each new pod.',
+    steward: 'Reports on the actors of its thread, and kills or pauses them on request.',
+    store: 'Keeps one copy of all objects, and agrees with the other members on each write by Raft.',
+    system: 'Reports on its process, and performs the faults that it is given.',
+    upgrader: 'Installs a new release on a witness.',
+    webhooks: 'Calls admission webhooks for its API server.',
+};

@@ -1,0 +1,60 @@
+#include "runtime/api/helpers/experiment.h"
+#include "runtime/base/str_list.h"
+#include "runtime/base/text.h"
+#include "runtime/format/number.h"
+#include <math.h>
+
+static err_t read_side(arena_t *arena, char *text, experiment_pods_t *side, why_t *why) {
+    char *rest = has_prefix(text, EXPERIMENT_PODS) ? text + strlen(EXPERIMENT_PODS) : NULL;
+    *side = (experiment_pods_t){.ns = strsep(&rest, "/")};
+    side->pattern = rest;
+    if (is_empty(side->ns) || is_empty(rest))
+        return why_set(why, ERR_BAD_REQUEST,
+                       "must be pods/NAMESPACE/PATTERN or pods/NAMESPACE/LABEL=VALUE");
+    return strchr(rest, '=') && selector_parse(arena, rest, &side->selector, why) ? ERR_BAD_REQUEST
+                                                                                  : ERR_OK;
+}
+
+err_t experiment_read_pods(arena_t *arena, const char *target, const char *action,
+                           experiment_target_t *ret, why_t *why) {
+    static const char *const of_pods[] = {"kill", "pause", "partition", "drop", "delay", NULL};
+    static const char *const of_links[] = {"partition", "drop", NULL};
+    char *second = arena_strdup(arena, target), *first = strsep(&second, ":");
+    *ret = (experiment_target_t){.is_link = second};
+    err_t err = read_side(arena, first, &ret->first, why);
+    if (!err && second) err = read_side(arena, second, &ret->second, why);
+    if (err || str_list_ended_has(second ? of_links : of_pods, action)) return err;
+    return why_set(why, ERR_BAD_REQUEST, "%s",
+                   second ? "the actions between pods are partition and drop"
+                          : "the actions for pods are kill, pause, partition, drop and delay");
+}
+
+err_t experiment_read_address(arena_t *arena, const char *text, experiment_address_t *ret,
+                              why_t *why) {
+    const char *scheme_end = strstr(text, "://");
+    const char *rest = scheme_end ? scheme_end + strlen("://") : text;
+    int64_t port;
+    *ret = (experiment_address_t){.has_tls = has_prefix(text, "https://"), .is_bare = !scheme_end};
+    if ((scheme_end && !ret->has_tls && !has_prefix(text, "http://")) ||
+        url_parse_rest(arena, rest, ret->has_tls ? "443" : "80", &ret->url) ||
+        !number_parse(ret->url.port, 1, UINT16_MAX, &port))
+        return why_set(why, ERR_BAD_REQUEST, "must be ADDRESS:PORT, or a URL with http or https");
+    ret->authority = arena_strndup(arena, rest, strcspn(rest, "/?"));
+    if (streq(ret->url.host, "localhost")) ret->url.host = "127.0.0.1";
+    return ERR_OK;
+}
+
+// The percentage is rounded down, so that a failure never shows as 100 %.
+const char *experiment_print_availability(arena_t *arena,
+                                          const Experiments__ExperimentStatus *status) {
+    text_t out = {.arena = arena};
+    for (size_t i = 0; i < status->n_availability; i++) {
+        const Experiments__ExperimentAvailability *one = status->availability[i];
+        if (one->requests <= 0) continue;
+        const double good = (double)one->requests - (double)one->failures;
+        text_addf(&out, "%s%s: %.1f %% available, longest gap %.1f s", out.len ? "; " : "",
+                  or_empty(one->address), floor(1000 * good / (double)one->requests) / 10,
+                  (double)one->longestgapmillis / 1000);
+    }
+    return out.len ? out.at : "no URL was measured";
+}

@@ -1,0 +1,109 @@
+#include "runtime/client/pod_strikes.h"
+#include "runtime/actor/faults.h"
+#include "runtime/actor/targets.h"
+#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/base/hash.h"
+
+enum { PER_MILLE = 1000, ADDRESSES_PER_POD = 2 };
+
+typedef struct {
+    const Core__Pod *at[POD_STRIKES_MAX];
+    size_t len;
+} pod_side_t;
+
+static bool is_meant(const experiment_pods_t *wanted, const Core__Pod *pod) {
+    return !pod->metadata->deletiontimestamp && pod->status &&
+           streq(or_empty(pod->status->phase), "Running") &&
+           pattern_matches(wanted->ns, pod->metadata->namespace_) &&
+           (wanted->selector ? selector_matches(wanted->selector, &pod->base)
+                             : pattern_matches(wanted->pattern, pod->metadata->name));
+}
+
+// The highest hash wins, so the order of the pods does not count.
+static uint64_t lot_of(arena_t *arena, const Core__Pod *pod, uint64_t draw) {
+    const char *key = arena_printf(arena, "%s/%s", pod->metadata->namespace_, pod->metadata->name);
+    return hash_number(hash_fnv64a(key, strlen(key)) ^ draw);
+}
+
+static err_t find_side(arena_t *arena, const pod_strikes_view_t *view,
+                       const experiment_pods_t *wanted, bool takes_all, pod_side_t *side,
+                       why_t *why) {
+    uint64_t highest = 0;
+    side->len = 0;
+    for (size_t i = 0; i < view->pods_len; i++) {
+        const Core__Pod *pod = view->pods[i];
+        if (!is_meant(wanted, pod)) continue;
+        if (side->len == POD_STRIKES_MAX)
+            return why_set(why, ERR_BAD_REQUEST, "\"%s\" names more than %d pods", view->target,
+                           POD_STRIKES_MAX);
+        if (takes_all) {
+            side->at[side->len++] = pod;
+        } else if (!side->len || lot_of(arena, pod, view->draw) > highest) {
+            highest = lot_of(arena, pod, view->draw);
+            side->at[0] = pod;
+            side->len = 1;
+        }
+    }
+    return side->len
+               ? ERR_OK
+               : why_set(why, ERR_NOT_FOUND, "no running pod matches \"" EXPERIMENT_PODS "%s/%s\"",
+                         wanted->ns, wanted->pattern);
+}
+
+static void add_peers(arena_t *arena, const pod_side_t *peers, Api__PodFault *fault) {
+    fault->peers = ARENA_ARRAY(arena, const char *, ADDRESSES_PER_POD * peers->len);
+    for (size_t i = 0; i < peers->len; i++) {
+        const Core__PodStatus *status = peers->at[i]->status;
+        for (size_t k = 0; k < status->n_podips && k < ADDRESSES_PER_POD; k++)
+            fault->peers[fault->n_peers++] = or_empty(status->podips[k]->ip);
+    }
+}
+
+// `peers` NULL: the fault is for all packets.
+static void add_strikes(arena_t *arena, const pod_strikes_view_t *view, const pod_side_t *side,
+                        const pod_side_t *peers, pod_strikes_t *strikes) {
+    const Actor__FaultRule *rule = view->rule;
+    const bool loses_some = rule->kind == ACTOR__FAULT_RULE__KIND__DROP && rule->probability > 0;
+    for (size_t i = 0; i < side->len; i++) {
+        pod_strike_t *strike = &strikes->at[strikes->len++];
+        strike->pod = side->at[i];
+        if (rule->kind == ACTOR__FAULT_RULE__KIND__KILL) continue;
+        Api__PodExec *order = MSG_NEW(arena, Api__PodExec, api__pod_exec__descriptor);
+        Api__PodFault *fault = MSG_NEW(arena, Api__PodFault, api__pod_fault__descriptor);
+        fault->name = arena_printf(arena, "%s/%zu.%zu", rule->name, view->number + 1, strikes->len);
+        fault->action = fault_kind_name(rule->kind);
+        fault->for_ms = rule->for_ms;
+        fault->per_mille =
+            loses_some ? 1 + (uint32_t)(rule->probability * (PER_MILLE - 1)) : PER_MILLE;
+        fault->only_incoming = !rule->both_ways;
+        fault->delay_ms = rule->delay_ms;
+        fault->jitter_ms = rule->jitter_ms;
+        fault->has_peers = peers != NULL;
+        if (peers) add_peers(arena, peers, fault);
+        order->namespace_ = strike->pod->metadata->namespace_;
+        order->pod = strike->pod->metadata->name;
+        order->fault = fault;
+        strike->order = order;
+    }
+}
+
+// A pod sees the address of a Service, not that of the pod behind it. So both sides of a cut get
+// rules: the side that was called knows its caller.
+err_t pod_strikes_plan(arena_t *arena, const pod_strikes_view_t *view, pod_strikes_t *ret_strikes,
+                       why_t *why) {
+    experiment_target_t target;
+    pod_side_t first, second = {0};
+    err_t err = experiment_read_pods(arena, view->target,
+                                     or_empty(fault_kind_name(view->rule->kind)), &target, why);
+    if (!err)
+        err = find_side(arena, view, &target.first, target.is_link || target.first.selector, &first,
+                        why);
+    if (!err && target.is_link) err = find_side(arena, view, &target.second, true, &second, why);
+    if (err) return err;
+    *ret_strikes = (pod_strikes_t){.at = ARENA_ARRAY(arena, pod_strike_t, first.len + second.len)};
+    if (!target.is_link || view->rule->both_ways)
+        add_strikes(arena, view, &first, target.is_link ? &second : NULL, ret_strikes);
+    add_strikes(arena, view, &second, &first, ret_strikes);
+    return ERR_OK;
+}

@@ -1,0 +1,92 @@
+#include "runtime/client/url_monitor.h"
+#include "runtime/format/ip.h"
+
+enum { CODE_CLIENT_ERROR = 400, CODE_SERVER_ERROR = 500 };
+
+static url_request_t *request_at(const url_monitor_t *self, size_t i) {
+    return &self->requests[(self->first + i) % URL_MONITOR_REQUESTS];
+}
+
+static void close_request(url_request_t *r, actor_t *me) {
+    if (me && r->fd >= 0) actor_unwatch_fd(me, r->fd);
+    close_fdp(&r->fd);
+    http_client_done(&r->http);
+}
+
+static void finish(url_monitor_t *self, actor_t *me, url_request_t *r) {
+    url_result_t *result = &r->result;
+    result->ended_ms = actor_now_ms(me);
+    result->code = r->http.reply.early_code;
+    result->is_answered =
+        result->code &&
+        result->code < (self->address.is_bare ? CODE_SERVER_ERROR : CODE_CLIENT_ERROR);
+    result->is_available =
+        result->is_answered && result->ended_ms - result->began_ms < URL_MONITOR_SLOW_MS;
+    if (result->is_answered) self->answered_ms = result->ended_ms;
+    close_request(r, me);
+}
+
+// The certificate is not checked: the question is whether the service answers.
+static void begin(url_monitor_t *self, actor_t *me) {
+    url_request_t *r = request_at(self, self->len++);
+    struct sockaddr_storage to;
+    const uint16_t port = (uint16_t)strtol(self->address.url.port, NULL, 10);
+    const socklen_t len = ip_to_sockaddr(ip_parse(self->ip), port, &to);
+    CLEANUP(text_done) text_t head = TEXT_HEAP;
+    tls_client_t *tls = NULL;
+    why_t why;
+    *r = (url_request_t){.fd = len ? http_socket_connect((const struct sockaddr *)&to, len) : -1,
+                         .result.began_ms = actor_now_ms(me)};
+    if (r->fd < 0 || (self->address.has_tls && tls_client_new(NULL, &tls, &why)))
+        return finish(self, me, r);
+    if (tls) tls_client_set_name(tls, self->host);
+    http_head_begin(&head, "GET", self->address.url.path, self->host);
+    http_head_add(&head, "Connection", "close");
+    http_head_end(&head, (bytes_t){0});
+    http_client_start(&r->http, &tls, &head);
+    actor_watch_fd(me, r->fd, http_client_events(&r->http));
+}
+
+void url_monitor_step(url_monitor_t *self, actor_t *me) {
+    const int64_t now_ms = actor_now_ms(me);
+    if (!self->requests) self->requests = mem_new(URL_MONITOR_REQUESTS * sizeof *self->requests);
+    for (size_t i = 0; i < self->len; i++) {
+        url_request_t *r = request_at(self, i);
+        if (r->fd >= 0 && now_ms - r->result.began_ms >= URL_MONITOR_TIMEOUT_MS)
+            finish(self, me, r);
+    }
+    if (now_ms < self->next_ms || self->len == URL_MONITOR_REQUESTS) return;
+    self->next_ms = now_ms + URL_MONITOR_EVERY_MS;
+    begin(self, me);
+}
+
+void url_monitor_on_fd(url_monitor_t *self, actor_t *me, int fd) {
+    for (size_t i = 0; i < self->len; i++) {
+        url_request_t *r = request_at(self, i);
+        if (r->fd != fd) continue;
+        CLEANUP(text_done) text_t body = TEXT_HEAP;
+        if (http_client_on_socket(&r->http, fd, &body, NULL) || r->http.reply.early_code)
+            finish(self, me, r);
+        else
+            actor_watch_fd(me, fd, http_client_events(&r->http));
+    }
+}
+
+bool url_monitor_next(url_monitor_t *self, url_result_t *ret_result) {
+    if (!self->len || request_at(self, 0)->fd >= 0) return false;
+    *ret_result = request_at(self, 0)->result;
+    self->first = (self->first + 1) % URL_MONITOR_REQUESTS;
+    self->len--;
+    return true;
+}
+
+int64_t url_monitor_waits_since(const url_monitor_t *self) {
+    return self->len ? request_at(self, 0)->result.began_ms : INT64_MAX;
+}
+
+void url_monitor_stop(url_monitor_t *self, actor_t *me) {
+    for (size_t i = 0; i < self->len; i++) close_request(request_at(self, i), me);
+    free(self->requests);
+    self->requests = NULL;
+    self->len = 0;
+}

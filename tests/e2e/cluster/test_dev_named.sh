@@ -1,0 +1,114 @@
+#!/usr/bin/env bash
+# The daily loop with a named cluster of `troupe dev`: stop and start, the computer's folders and ports, and what survives.
+# shellcheck disable=SC2016
+. "$(dirname "$0")/../lab.sh"
+. "$here/tests/e2e/dev.sh"
+. "$here/tests/e2e/rootless.sh"
+allow_containers; give_images pause busybox
+
+at() { user sh -c 'eval "$(troupe dev env "$0")" && exec "$@"' "$cluster" "$@"; } # COMMAND…
+ctl() { at troupectl "$@"; }
+soon() { local what=$1; shift; check "$what" until_true 90 "$@"; }
+shows() { local wanted=$1; shift; "$@" 2>&1 | tee /dev/stderr | grep -cE -- "$wanted"; } # REGEX COMMAND…
+fetch() { on h1 curl -fsS --noproxy '*' --max-time 3 "http://127.0.0.1:$1/file"; }       # PORT
+dev() { user troupe dev "$@" 2>&1; }
+kill_all() { on h1 pkill -KILL -u 65534; await 30 has_no_process; }
+has_no_process() { ! on h1 ps -eo uid=,stat=,args= | awk '$1 && $2 !~ /Z/' | grep .; }
+
+# ---- simulated nodes ----------------------------------------------------------------------------------------------
+cluster=sim
+dev --name sim > /dev/null
+ctl create deployment web --image=nginx > /dev/null
+config=$(dev env sim --plain | sed -n 's/^KUBECONFIG=//p')
+check_text "its context has its name" 'current-context: troupe-sim' "$(cat "$config")"
+check "and the context troupe still works" grep -x -- '- name: troupe' "$config"
+server=$(grep server: "$config")
+check "it stops" dev stop sim
+check "with all its processes" has_no_process
+check_text "and is listed" '^sim +simulated .* stopped' "$(dev list)"
+check_text "env says how to go on" 'troupe dev start sim' "$(dev env sim)"
+check_text "other options are refused" 'exists with other options' "$(dev --name sim --masters=3)"
+check "it starts" dev start sim
+check "with its objects" ctl rollout status deployment/web
+check_same "at its address" "$server" "$(grep server: "$config")"
+kill_all
+dev -- true; user env TMPDIR="$CACHE" troupe dev -- true
+check "after a kill, the first command starts it again" dev --name sim
+check "with its objects, though other clusters have cleaned up" ctl get deployment web
+dev stop sim; : > "$CACHE/clusters/sim/options.json"
+check_text "a damaged record is named" 'options.json is damaged' "$(dev --name sim)"
+check "and deletes nothing" test -d "$CACHE/clusters/sim/master-1"
+check "delete removes a stopped cluster" dev delete sim
+check_empty "with its folder" find "$CACHE" -maxdepth 1 -name '*-dev-*'
+
+# ---- the computer's folders and ports -----------------------------------------------------------------------------
+user sh -c 'mkdir src other; echo mounted > src/file; echo served > other/file'
+for options in '--mount /var/lib' '--mount missing' '--local-port 6443' '--local-port x'; do
+    # shellcheck disable=SC2086
+    check_text "$options is refused" "^troupe dev: ${options% *}" "$(dev --containers $options -- true)"
+done
+ip netns exec "$LAB-h1" python3 "$here/tests/e2e/image_server.py" 127.0.0.1 5001 "$here/build/images/busybox.tar" 64 2> /dev/null & JOBS+=($!)
+for port in 5002 5003; do ip netns exec "$LAB-h1" python3 -m http.server -b 127.0.0.1 -d other $port > /dev/null 2>&1 & JOBS+=($!); done
+cluster=shop
+check "a cluster with containers starts" dev --containers --nodes=2 --name shop --mount src/ --local-port 5001 --local-port 5002
+check_empty "all its machines have their label" ctl get nodes -l '!troupe.io/dev-machine' -o name
+ctl apply -f - > /dev/null << END
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: p, labels: {app: p}}, spec: {nodeSelector: {kubernetes.io/hostname: node-2}, terminationGracePeriodSeconds: 20,
+  volumes: [{name: data, persistentVolumeClaim: {claimName: data}}, {name: src, hostPath: {path: $PWD/src}}, {name: other, hostPath: {path: $PWD/other}}],
+  containers: [{name: main, image: "localhost:5001/app:1", ports: [{containerPort: 80, hostPort: 7000}],
+    command: [sh, -c, 'trap "echo stopped > /v/end; exit" TERM; httpd -h /src; sleep 9999 & wait'],
+    volumeMounts: [{name: data, mountPath: /v}, {name: src, mountPath: /src}, {name: other, mountPath: /other}]}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: p}, spec: {type: NodePort, selector: {app: p}, ports: [{port: 80, nodePort: 30080}]}}
+---
+{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: p}, spec: {defaultBackend: {service: {name: p, port: {number: 80}}}}}
+END
+soon "a node pulls from the computer's loopback, and its pod has the folder" shows mounted ctl exec p -- cat /src/file
+ctl exec p -- sh -c 'echo kept > /v/file; echo written > /src/back'
+check_same "the pod's file is the user's" 65534 "$(stat -c %u src/back)"
+soon "another folder of the computer gets an event" shows "HostPathNotMounted.*$PWD/other" ctl get events
+check "the pod reaches a chosen port by the fixed name" shows served ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5002/file
+check "and no other one" shows refused ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5003/file
+soon "a host port is forwarded" fetch 7000
+soon "an Ingress too" fetch 8080
+soon "whose actors are ready" prints_no_line '^ingress/[^ ]* +ingress +[^r]|^ingress/[^ ]* +ingress +running' ctl get actors
+run() { ctl run "$1" --image=busybox --overrides="{\"spec\":$2}" -- sleep 9999 > /dev/null; } # NAME SPEC
+run own-users '{"hostUsers":false}'; run high '{"securityContext":{"runAsUser":1000680000}}'
+soon "a user id that the computer lacks is explained" shows 'the user 1000680000.*up to 65536' ctl get events
+soon "so is hostUsers" shows 'hostUsers: false needs' ctl get events
+ctl delete pod own-users high --now > /dev/null
+check_text "without a cgroup, top shows no zeros" '^[^0]*$' "$(ctl top pods --no-headers 2> /dev/null) "
+
+# ---- faults -------------------------------------------------------------------------------------------------------
+ctl chaos power-off node/node-1 --for=10m > /dev/null
+await 30 shows 'node-1 master off' cat "$CACHE/clusters/shop/states"
+soon "without a master, a node port leads to another machine" fetch 30080
+check "a machine can still be unplugged" ctl chaos unplug node/node-2 --for=1s
+check "and the master be switched on" ctl chaos resume node/node-1
+soon "which works" ctl exec p -- true
+at troupe dev shell node-2 -- pkill -KILL -f '^[^ ]*troupe(:parent| (up|join|actor-process))'
+await 30 prints_no_line '^kubelet/node-2' ctl get actors
+check "a machine whose Troupe has died can be rebooted" ctl chaos power-off node/node-2 --for=1s
+soon "and returns" shows kept ctl exec p -- cat /v/file
+before=$(on h1 pgrep -x slirp4netns)
+on h1 kill -KILL "$before"
+await 30 shows '^[0-9]+$' sh -c "nsenter -t ${INIT_PID[h1]} -p -m pgrep -x slirp4netns | grep -vx $before"
+soon "the ports return after slirp4netns was killed" fetch 30080
+
+# ---- stop and start -----------------------------------------------------------------------------------------------
+kill "${JOBS[0]}"
+check "it stops" dev stop shop
+check "with all its processes" has_no_process
+check "it starts" dev start shop
+soon "its pod had time to end, and has its claim and its image" shows 'keptstopped' ctl exec p -- sh -c 'cat /v/file /v/end | tr -d "\n"'
+soon "its folder and its ports" fetch 30080
+kill_all
+mv src moved
+check_text "a missing folder is named" "$PWD/src: that is no folder" "$(dev start shop)"
+mv moved src
+check "it starts after kill -9" dev start shop
+soon "with its claim" shows kept ctl exec p -- cat /v/file
+check "delete ends it" dev delete shop
+check_empty "and removes its folder" find "$CACHE" -maxdepth 1 -name '*-dev-*'

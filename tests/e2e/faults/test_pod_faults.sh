@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# Faults of the user's pods, by `troupectl chaos` and in Experiments, and the user's URL as the measure.
+. "$(dirname "$0")/../lab.sh"
+lab_cluster 1
+
+soon() { local what=$1; shift; check "$what" until_true 20 "$@"; }
+shows() { local wanted=$1; shift; "$@" 2>&1 | tee /dev/stderr | grep -cE -- "$wanted"; } # REGEX COMMAND…
+reaches() { ctl exec "$1" -- wget -qO /dev/null -T "${3:-$(limit_s 5)}" "http://$2/hostname"; }   # POD SERVICE [SECONDS]
+is_cut() { shows 'timed out' reaches "$1" "$2" 1; }                                      # POD SERVICE
+has_no_faults() { shows 'No faults' ctl chaos list; }
+for name in web db other; do
+    ctl apply -f - > /dev/null << Y
+{apiVersion: apps/v1, kind: StatefulSet, metadata: {name: $name}, spec: {replicas: 2, podManagementPolicy: Parallel, selector: {matchLabels: {app: $name}},
+ template: {metadata: {labels: {app: $name}}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: c, image: busybox, command: [httpd, -f, -h, /etc]}]}}}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: $name}, spec: {selector: {app: $name}, ports: [{port: 80}]}}
+Y
+done
+for name in web db other; do await 60 ctl rollout status statefulset/$name; await 30 reaches other-0 $name; done
+
+# ---- by hand ------------------------------------------------------------------------------------------------------
+check_text "a selector hits all its pods" 'Hit: pods/default/web-0, pods/default/web-1' "$(ctl chaos pause pods/default/app=web --for=1h)"
+check "frozen pods do not answer" is_cut other-0 web
+check "others do" reaches other-0 db
+check_text "the fault is listed" 'pause .*pods/default/web-1' "$(ctl chaos list)"
+ctl chaos resume pods/default/web-0 pods/default/web-1 > /dev/null
+soon "resume thaws them" reaches other-0 web
+ctl chaos partition pods/default/app=web:pods/default/app=db --for=1h > /dev/null
+check "a cut between two sets holds through a Service" is_cut web-0 db
+check "in both directions" is_cut db-1 web
+check "and for no other pod" reaches other-0 db
+ctl chaos clear > /dev/null
+soon "clear ends it" reaches web-0 db
+check "and its rule" has_no_faults
+for fault in pause partition; do
+    ctl chaos $fault pods/default/app=web --for=4s > /dev/null
+    kill_actors w1
+    soon "a $fault ends though Troupe was killed" reaches other-0 web
+done
+soon "nothing is left of the faults" prints_no_line . on w1 ls "$WORK/w1/run/faults"
+uids() { ctl get pods -l "app=$1" -o jsonpath='{.items[*].metadata.uid}' | tr ' ' '\n'; }
+before=$(uids db)
+ctl chaos kill 'pods/default/db-*' > /dev/null
+has_one_left() { [ "$(uids db | grep -cxF "$before")" = 1 ] && [ "$(uids db | wc -w)" = 2 ]; }
+soon "a pattern hits one pod" has_one_left
+check_text "a fault that pods lack is refused" 'the actions for pods are' "$(ctl chaos skew pods/default/app=web 2>&1)"
+check_text "so is a selector without pods" 'no running pod matches' "$(ctl chaos kill pods/default/app=none 2>&1)"
+if ! said=$(ctl chaos delay pods/default/app=web --delay=300ms --for=1s 2>&1); then
+    check_text "a delay says what it needs" 'needs tc, the kernel module sch_netem' "$said"
+fi
+
+# ---- experiments --------------------------------------------------------------------------------------------------
+url=http://$(ctl get service web -o jsonpath='{.spec.clusterIP}')/hostname
+create() { ctl create -f - 2>&1 <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: $1}, spec: {duration: 5s, $2}}"; } # NAME SPEC
+report() { create "$@" > /dev/null; ctl wait "experiment/$1" --for=jsonpath='{.status.phase}'=Completed --timeout="$(limit_s 60)s" > /dev/null; ctl chaos report "$1" | tr '\n' ' '; }
+frozen="faults: [{action: pause, targets: [pods/default/app=web], at: 500ms, for: 4s}]"
+check_text "a verdict has the availability beside it" "Passed \($url: [1-6][0-9]\.[0-9] % available, longest gap [2-9]\.[0-9] s\)" \
+    "$(report measured "steadyState: [{type: HTTP, address: '$url'}], $frozen")"
+check_text "a gap can be forbidden" 'Failed .*had a gap of .* maxGap is 1s' "$(report gap "steadyState: [{type: HTTP, address: '$url', maxGap: 1s}], $frozen")"
+check_text "and availability be demanded" 'Failed .*minAvailability is 99' "$(report lossy "steadyState: [{type: HTTP, address: '$url', minAvailability: 99}],
+    faults: [{action: drop, probability: 0.5, targets: [pods/default/app=web]}]")"
+check_text "a verdict without a URL says so" 'Passed \(no URL was measured\)' "$(report blind 'faults: [{action: partition, targets: ["pods/default/app=web:pods/default/app=db"]}]')"
+check_text "a fault after the duration fails it" 'Failed .*fault late would never be made' "$(report late 'faults: [{name: late, action: kill, targets: [scheduler], at: 9s}]')"
+check_text "a name in place of an address is refused" 'put a name into' "$(create named 'steadyState: [{type: HTTP, address: "http://web/"}]')"
+check "the experiments have left no fault" has_no_faults
