@@ -10,6 +10,7 @@
 
 enum { LINE_MAX_BYTES = 2048 }; // one write(2), so that lines of several threads never mix
 static _Atomic int current_level = -1;
+static atomic_bool is_silent;
 static const char *const level_names[] = {"error", "warn", "info", "debug"};
 
 bool log_level_parse(const char *name, log_level_t *ret_level) {
@@ -22,6 +23,8 @@ bool log_level_parse(const char *name, log_level_t *ret_level) {
 }
 
 void log_set_level(log_level_t level) { atomic_store(&current_level, level); }
+
+void log_silence(void) { atomic_store(&is_silent, true); }
 
 log_level_t log_level(void) {
     int level = atomic_load_explicit(&current_level, memory_order_relaxed);
@@ -48,7 +51,7 @@ static void copy_line(const char *line, size_t len) {
 }
 
 void log_line(log_level_t level, const char *who, const char *fmt, ...) {
-    if (level > log_level()) return;
+    if (level > log_level() || is_silent) return;
     char line[LINE_MAX_BYTES];
     int64_t now_ms = clock_wall_ms();
     time_t seconds = (time_t)(now_ms / 1000);

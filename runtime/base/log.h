@@ -6,6 +6,7 @@
 
 typedef enum { LOG_LEVEL_ERROR, LOG_LEVEL_WARN, LOG_LEVEL_INFO, LOG_LEVEL_DEBUG } log_level_t;
 void log_set_level(log_level_t level); // default INFO, or TROUPE_LOG=error|warn|info|debug
+void log_silence(void);                // drops all further lines
 log_level_t log_level(void);
 bool log_level_parse(const char *name, log_level_t *ret_level);
 void log_line(log_level_t level, const char *who, const char *fmt, ...) PRINTF_LIKE(3, 4);

@@ -61,20 +61,21 @@ static Usage__Amounts *amounts(arena_t *arena, int64_t cpu_nanocores, int64_t me
     return a;
 }
 
-// NULL: it does not run, or did not at the first look.
+// Returns NULL if the container does not run, did not at the first poll, or has no cgroup.
 static Usage__ContainerUsage *container_usage(arena_t *arena, const Cri__ContainerStats *was,
                                               const Cri__ContainerStats *is) {
     const Cri__ContainerAttributes *of = is->attributes;
     if (!was || cpu_total(was) < 0 || cpu_total(is) < 0 || !is->memory || !of->metadata)
         return NULL;
+    int64_t memory =
+        is->memory->working_set_bytes ? (int64_t)is->memory->working_set_bytes->value : 0;
+    if (!memory && !cpu_total(is)) return NULL;
     Usage__ContainerUsage *use =
         MSG_NEW(arena, Usage__ContainerUsage, usage__container_usage__descriptor);
     use->namespace_ = label_of(of, LABEL_POD_NAMESPACE);
     use->pod = label_of(of, LABEL_POD_NAME);
     use->pod_uid = label_of(of, LABEL_POD_UID);
     use->name = of->metadata->name;
-    int64_t memory =
-        is->memory->working_set_bytes ? (int64_t)is->memory->working_set_bytes->value : 0;
     use->used =
         amounts(arena,
                 rate(cpu_total(is) - cpu_total(was), is->cpu->timestamp - was->cpu->timestamp),

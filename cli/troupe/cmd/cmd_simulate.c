@@ -136,7 +136,7 @@ static bool tell(void *arg, uint64_t seed, const simulate_verdict_t *v) {
         printf("seed %llu: passed, trace hash %016llx\n", (unsigned long long)seed,
                (unsigned long long)v->hash);
     fflush(stdout); // a soak that is broken off has said what it saw
-    print_progress(t, false);
+    if (!v->broken[0] && (int64_t)t->seeds < t->options->seeds) print_progress(t, false);
     if (!v->broken[0]) return true;
     t->failed_seed = seed;
     t->failed = *v;
@@ -287,7 +287,8 @@ static err_t run(const simulate_options_t *o, arena_t *arena, why_t *why) {
     }
     tally_t t = {
         .options = o, .scenario = &scenario, .arena = arena, .begun_us = clock_monotonic_us()};
-    log_set_level(LOG_LEVEL_ERROR);
+    // Actors log the injected faults as errors. Only the invariants say whether a run has failed.
+    if (!getenv("TROUPE_LOG")) log_silence();
     if (!err) err = run_seeds(&t, o->only ? &plan : NULL, why);
     if (!err) {
         print_progress(&t, true);

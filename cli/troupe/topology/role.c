@@ -98,9 +98,9 @@ config_place_t role_place(const role_sources_t *sources, const char *option) {
     const node_t *set = node_get(sources->in_topology, option);
     const node_t *in_file = node_get(sources->in_file, option);
     if (flag.node) return flag;
-    if (set && in_settings.node && setting->traits & SETTING_ADDS) return in_settings;
-    if (set) return (config_place_t){sources->topology_file, set};
-    return in_file ? (config_place_t){sources->file, in_file} : in_settings;
+    const config_place_t own = in_file ? (config_place_t){sources->file, in_file} : in_settings;
+    if (!set || (own.node && setting && setting->traits & SETTING_ADDS)) return own;
+    return (config_place_t){sources->topology_file, set};
 }
 
 static config_strings_t joined(arena_t *arena, config_strings_t first, config_strings_t second) {
@@ -114,12 +114,13 @@ static err_t apply_setting(const role_sources_t *sources, const setting_t *setti
                            why_t *why) {
     const char *option = setting_option(setting);
     const config_place_t at = role_place(sources, option);
-    if (!at.node || at.file == sources->file || at.file == sources->topology_file) return ERR_OK;
+    bool adds = setting->traits & SETTING_ADDS && node_get(sources->in_topology, option);
+    if (!at.node || at.file == sources->topology_file) return ERR_OK;
+    if (at.file == sources->file && !adds) return ERR_OK;
     config_field_t fields[2] = {*setting_field(setting)};
     fields[0].key = setting->key; // messages have the key that the user wrote
     node_t value = *at.node, map = {.type = NODE_MAP, .first = &value};
     value.next = NULL;
-    bool adds = setting->traits & SETTING_ADDS && node_get(sources->in_topology, option);
     config_strings_t *list = adds ? (void *)((char *)args + fields[0].offset) : NULL;
     const config_strings_t before = list ? *list : (config_strings_t){0};
     err_t e = config_read_map(sources->settings.arena, at.file, &map, "", fields, args, why);

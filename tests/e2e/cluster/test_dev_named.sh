@@ -9,7 +9,7 @@ allow_containers; give_images pause busybox
 at() { user sh -c 'eval "$(troupe dev env "$0")" && exec "$@"' "$cluster" "$@"; } # COMMAND…
 ctl() { at troupectl "$@"; }
 soon() { local what=$1; shift; check "$what" until_true 90 "$@"; }
-shows() { local wanted=$1; shift; "$@" 2>&1 | tee /dev/stderr | grep -cE -- "$wanted"; } # REGEX COMMAND…
+shows() { local wanted=$1; shift; { "$@" 2>&1 || true; } | tee /dev/stderr | grep -cE -- "$wanted"; } # REGEX COMMAND…
 fetch() { on h1 curl -fsS --noproxy '*' --max-time 3 "http://127.0.0.1:$1/file"; }       # PORT
 dev() { user troupe dev "$@" 2>&1; }
 kill_all() { on h1 pkill -KILL -u 65534; await 30 has_no_process; }
@@ -73,9 +73,11 @@ check "the pod reaches a chosen port by the fixed name" shows served ctl exec p 
 check "and no other one" shows refused ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5003/file
 soon "a host port is forwarded" fetch 7000
 soon "an Ingress too" fetch 8080
-soon "whose actors are ready" prints_no_line '^ingress/[^ ]* +ingress +[^r]|^ingress/[^ ]* +ingress +running' ctl get actors
-run() { ctl run "$1" --image=busybox --overrides="{\"spec\":$2}" -- sleep 9999 > /dev/null; } # NAME SPEC
-run own-users '{"hostUsers":false}'; run high '{"securityContext":{"runAsUser":1000680000}}'
+soon "whose actors are ready" shows '^ingress/node-2 +ingress +ready' ctl get actors
+run() { # NAME FIELD
+    ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {$2, containers: [{name: c, image: busybox, command: [sleep, '9999']}]}}"
+}
+run own-users 'hostUsers: false'; run high 'securityContext: {runAsUser: 1000680000}'
 soon "a user id that the computer lacks is explained" shows 'the user 1000680000.*up to 65536' ctl get events
 soon "so is hostUsers" shows 'hostUsers: false needs' ctl get events
 ctl delete pod own-users high --now > /dev/null

@@ -4,7 +4,7 @@
 lab_cluster 1
 
 soon() { local what=$1; shift; check "$what" until_true 20 "$@"; }
-shows() { local wanted=$1; shift; "$@" 2>&1 | tee /dev/stderr | grep -cE -- "$wanted"; } # REGEX COMMAND…
+shows() { local wanted=$1; shift; { "$@" 2>&1 || true; } | tee /dev/stderr | grep -cE -- "$wanted"; } # REGEX COMMAND…
 reaches() { ctl exec "$1" -- wget -qO /dev/null -T "${3:-$(limit_s 5)}" "http://$2/hostname"; }   # POD SERVICE [SECONDS]
 is_cut() { shows 'timed out' reaches "$1" "$2" 1; }                                      # POD SERVICE
 has_no_faults() { shows 'No faults' ctl chaos list; }

@@ -155,6 +155,8 @@ Test(settings, labels_are_added_to_those_of_the_topology)
     const char *own = joined(kubelet("")->labels);
     put("config.yaml", "nodeLabels: [disk=ssd]");
     cr_expect_str_eq(joined(kubelet("")->labels), arena_printf(&arena, "%s disk=ssd", own));
+    put("kubelet.yaml", "kind: Kubelet\nnodeLabels: [room=cellar]");
+    cr_expect_str_eq(joined(kubelet("")->labels), arena_printf(&arena, "%s room=cellar", own));
 }
 
 Test(settings, the_address_follows_the_file_unless_a_flag_gave_it)
