@@ -5,6 +5,8 @@
 
 enum { PER_MILLE = 1000, PEERS_MAX = 1000 };
 
+#define REMOVE_FILES "rm -f \"$0\" \"$0" FAULT_SCRIPT_RULE "\""
+
 typedef struct {
     const char *begin, *end; // shell commands
 } fault_commands_t;
@@ -92,8 +94,9 @@ err_t fault_script_print(text_t *out, const Api__PodFault *fault, why_t *why) {
     else
         return why_set(why, ERR_BAD_REQUEST, "pods have no fault \"%.50s\"", fault->action);
     text_addf(out,
-              "trap '' TERM HUP\n{ %s\n} || { rm -f \"$0\"; exit 1; }\n"
-              "{ timeout -s KILL %u.%03u head -c 1 <&%d; %s; rm -f \"$0\"; } > /dev/null 2>&1 &\n",
+              "trap '' TERM HUP\n{ %s\n} || { " REMOVE_FILES "; exit 1; }\n"
+              "{ timeout -s KILL %u.%03u head -c 1 <&%d; %s; " REMOVE_FILES
+              "; } > /dev/null 2>&1 &\n",
               commands.begin, fault->for_ms / 1000, fault->for_ms % 1000, FAULT_SCRIPT_END_FD,
               commands.end);
     return ERR_OK;

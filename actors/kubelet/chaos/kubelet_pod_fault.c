@@ -1,7 +1,7 @@
 // kubelet_pod_fault - starts a fault of one pod (fault_script.h), and ends it early on request.
 //
 // The system actor of this process keeps a rule for each such fault. So it is listed and cleared
-// like all others. RUN/faults/ID is the FIFO that ends it.
+// like all others. RUN/faults/ID is the FIFO that ends it. ID.rule has the rule for the next start.
 #include "actors/kubelet/agent/kubelet_stream.h"
 #include "actors/kubelet/chaos/fault_script.h"
 #include "cri/containerd_tasks.pb-c.h"
@@ -10,13 +10,17 @@
 #include "runtime/base/fs.h"
 #include "runtime/linux/own_process.h"
 #include "runtime/linux/spawn.h"
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { HIGH_FD = 10 }; // above those that the script gets
+enum {
+    HIGH_FD = 10, // above those that the script gets
+    RULE_MAX_BYTES = 4096,
+};
 
 static const Api__PodExec *order_of(actor_t *me, const stream_t *s) {
     return msg_unpack_own(actor_arena(me), &api__pod_exec__descriptor, blob_bytes(s->fault));
@@ -29,6 +33,53 @@ static const char *fifo_folder(actor_t *me) {
 static const char *fifo_of(actor_t *me, const char *name) {
     return arena_printf(actor_arena(me), "%s/%s", fifo_folder(me),
                         fault_script_id(actor_arena(me), name));
+}
+
+// ---- listing ------------------------------------------------------------------------------------
+
+static Actor__FaultRule *rule_of(actor_t *me, const Api__PodExec *order) {
+    arena_t *arena = actor_arena(me);
+    Actor__FaultRule *rule = MSG_NEW(arena, Actor__FaultRule, actor__fault_rule__descriptor);
+    rule->kind = ACTOR__FAULT_RULE__KIND__POD;
+    rule->name = order->fault->name;
+    rule->type = order->fault->action;
+    rule->target = arena_printf(arena, EXPERIMENT_PODS "%s/%s", order->namespace_, order->pod);
+    rule->to = actor_address(me);
+    rule->for_ms = order->fault->for_ms;
+    return rule;
+}
+
+static void find_own_system(void *arg, const char *address, const char *process) {
+    if (!*process) *(const char **)arg = address;
+}
+
+static void register_rule(actor_t *me, Actor__FaultRule *rule) {
+    const char *system = NULL;
+    Actor__SetFaults set = ACTOR__SET_FAULTS__INIT;
+    set.rules = &rule;
+    set.n_rules = 1;
+    actor_each_known(me, "system", find_own_system, (void *)&system);
+    if (system) actor_tell(me, system, &set.base);
+}
+
+static void register_again(actor_t *me, const char *path) {
+    text_t packed = {.arena = actor_arena(me)};
+    struct stat file;
+    if (stat(path, &file) || fs_read(path, RULE_MAX_BYTES, &packed, NULL)) return;
+    Actor__FaultRule *rule = msg_unpack_own(actor_arena(me), &actor__fault_rule__descriptor,
+                                            (bytes_t){(const uint8_t *)packed.at, packed.len});
+    if (!rule || rule->kind != ACTOR__FAULT_RULE__KIND__POD) return;
+    const int64_t age_ms = actor_wall_ms(me) - file.st_mtim.tv_sec * 1000;
+    if (age_ms > 0) rule->for_ms = age_ms < rule->for_ms ? rule->for_ms - (uint32_t)age_ms : 1;
+    register_rule(me, rule);
+}
+
+void kubelet_list_pod_faults(actor_t *me) {
+    DIR *dir = opendir(fifo_folder(me));
+    for (const struct dirent *f; dir && (f = readdir(dir));)
+        if (has_suffix(f->d_name, FAULT_SCRIPT_RULE))
+            register_again(me, arena_printf(actor_arena(me), "%s/%s", fifo_folder(me), f->d_name));
+    if (dir) closedir(dir);
 }
 
 // ---- starting -----------------------------------------------------------------------------------
@@ -50,7 +101,11 @@ static err_t start_script(actor_t *me, stream_t *s, why_t *why) {
     const char *path = fifo_of(me, order_of(me, s)->fault->name);
     const char *const argv[] = {"sh", "-c", text_str(&s->rest), path, NULL};
     int ends[2];
-    const err_t err = fs_make_dirs(fifo_folder(me), 0700, why);
+    CLEANUP(blob_unref) blob_t *rule = msg_blob(&rule_of(me, order_of(me, s))->base);
+    err_t err = fs_make_dirs(fifo_folder(me), 0700, why);
+    if (!err)
+        err = fs_replace_unsynced(arena_printf(actor_arena(me), "%s" FAULT_SCRIPT_RULE, path),
+                                  blob_bytes(rule).at, blob_bytes(rule).len, 0600, why);
     if (err) return err;
     if (mkfifo(path, 0600) && errno != EEXIST) return why_errno(why, errno, "%s", path);
     CLEANUP(close_fdp) int fifo = open(path, O_RDWR | O_CLOEXEC);
@@ -70,34 +125,12 @@ static err_t start_script(actor_t *me, stream_t *s, why_t *why) {
     return code ? why_errno(why, code, "start sh") : ERR_OK;
 }
 
-static void find_own_process(void *arg, const char *address, const char *process) {
-    const char **names = arg; // the actor's address; the result
-    if (streq(address, names[0])) names[1] = process;
-}
-
-static void register_rule(actor_t *me, const Api__PodExec *order) {
-    arena_t *arena = actor_arena(me);
-    const char *names[] = {actor_address(me), ""};
-    Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT, *rules[] = {&rule};
-    Actor__SetFaults set = ACTOR__SET_FAULTS__INIT;
-    rule.kind = ACTOR__FAULT_RULE__KIND__POD;
-    rule.name = order->fault->name;
-    rule.type = order->fault->action;
-    rule.target = arena_printf(arena, EXPERIMENT_PODS "%s/%s", order->namespace_, order->pod);
-    rule.to = actor_address(me);
-    rule.for_ms = order->fault->for_ms;
-    set.rules = rules;
-    set.n_rules = LENGTH_OF(rules);
-    actor_each_known(me, "kubelet", find_own_process, (void *)names);
-    actor_tell(me, arena_printf(arena, "system/%s", names[1]), &set.base);
-}
-
 static void on_fd(actor_t *me, stream_t *s, int fd, uint32_t events) {
     if (connection_read(&s->link) >= 0 && connection_pump(me, &s->link)) return;
     const int code = spawn_wait(s->child);
     const char *said = text_str(&s->link.in);
     s->child = 0;
-    if (!code) register_rule(me, order_of(me, s));
+    if (!code) register_rule(me, rule_of(me, order_of(me, s)));
     stream_end(me, s, code ? ERR_IO : ERR_OK,
                code ? arena_strndup(actor_arena(me), said, strcspn(said, "\n")) : NULL);
 }
@@ -135,7 +168,7 @@ static void on_failed(actor_t *me, stream_t *s, stream_step_t step, err_t err, c
 
 // A script that was killed halfway could leave its fault without an end. It needs milliseconds.
 static void on_done(actor_t *me, stream_t *s) {
-    if (s->child && !spawn_wait(s->child)) register_rule(me, order_of(me, s));
+    if (s->child && !spawn_wait(s->child)) register_rule(me, rule_of(me, order_of(me, s)));
     stream_forward.done(me, s);
     close_fdp(&s->in);
     blob_unref(&s->fault);

@@ -197,6 +197,7 @@ err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t 
                        "FQDN %s is too long (%d characters is the max, %zu characters requested)",
                        name, KERNEL_HOSTNAME_MAX, strlen(name));
     err_t err = find_handler(s, ret_handler, why);
+    if (!err) err = check_dev_ids(s, NULL, why);
     return err ? err : check_user_namespace(s, why);
 }
 

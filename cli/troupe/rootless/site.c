@@ -315,7 +315,7 @@ err_t site_run(const site_options_t *o, why_t *why) {
     if (!err) err = serve(&s, why);
     end_child(s.ports_pid);
     end_machines(&s);
-    end_child(s.slirp.pid);
+    slirp_stop(&s.slirp);
     if (s.ports_pid) share_blobs(o);
     remove_run_files(&s);
     if (!o->is_kept(o->folder))

@@ -62,6 +62,10 @@ err_t slirp_start(const slirp_t *slirp, why_t *why) {
     return why_set(why, ERR_UNAVAILABLE, "slirp4netns has exited; --verbose shows its message");
 }
 
+void slirp_stop(const slirp_t *slirp) {
+    if (slirp->pid > 0 && !shutdown(slirp->socket_fd, SHUT_RDWR)) spawn_wait(slirp->pid);
+}
+
 err_t slirp_restart(const slirp_t *slirp, why_t *why) {
     char exited;
     (void)!read(slirp->socket_fd, &exited, 1);

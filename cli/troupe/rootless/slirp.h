@@ -16,6 +16,8 @@ err_t slirp_prepare(slirp_t *slirp, const char *folder, why_t *why) MUST_USE;
 err_t slirp_start(const slirp_t *slirp, why_t *why) MUST_USE;
 // Does the same after the program has exited. All forwards are lost.
 err_t slirp_restart(const slirp_t *slirp, why_t *why) MUST_USE;
+void slirp_stop(
+    const slirp_t *slirp); // returns when the program has exited, and its ports are free
 
 typedef struct {
     bool is_udp;

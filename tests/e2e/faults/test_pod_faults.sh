@@ -37,6 +37,12 @@ for fault in pause partition; do
     kill_actors w1
     soon "a $fault ends though Troupe was killed" reaches other-0 web
 done
+ctl chaos pause pods/default/app=web --for=1h > /dev/null
+kill_actors w1
+soon "a long fault is listed again after a kill" shows 'pause .*pods/default/web-1' ctl chaos list
+await 20 shows 'pause .*pods/default/web-0' ctl chaos list
+ctl chaos clear > /dev/null
+soon "and can be ended" reaches other-0 web
 soon "nothing is left of the faults" prints_no_line . on w1 ls "$WORK/w1/run/faults"
 uids() { ctl get pods -l "app=$1" -o jsonpath='{.items[*].metadata.uid}' | tr ' ' '\n'; }
 before=$(uids db)
