@@ -15,7 +15,7 @@
 #include "actors/chaos/workloads.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/troupe/run_once.h"

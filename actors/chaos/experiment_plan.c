@@ -2,7 +2,7 @@
 #include "k8s/apps_v1.pb-c.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/hash.h"
 #include "runtime/format/duration.h"

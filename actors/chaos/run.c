@@ -1,7 +1,7 @@
 #include "actors/chaos/run.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/message/msg.h"
 
 enum { ERROR_EVERY_MS = 500 }; // for each address; abortAfterErrors counts them

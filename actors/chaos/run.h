@@ -3,8 +3,8 @@
 #include "actors/chaos/availability.h"
 #include "actors/chaos/crowd.h"
 #include "runtime/client/api_client.h"
-#include "runtime/client/pod_strikes.h"
-#include "runtime/client/url_monitor.h"
+#include "runtime/client/chaos/pod_strikes.h"
+#include "runtime/client/chaos/url_monitor.h"
 
 enum {
     RUN_ERRORS_MAX = 16,

@@ -33,12 +33,19 @@ nodes_agree() { # HOST NODE…
     [ "$(grep -cE ': (agrees with the API|not compared with the API: it runs another release.*)$' <<< "$said")" = $(($# - 1)) ] ||
         { grep -v '^ok' <<< "$said"; return 1; }
 }
+# An actor has the state "running" until it has become ready.
+actors_are_ready() { # HOST NODE…
+    local actors
+    actors=$(ctl_on "$1" get actors --no-headers --request-timeout=5s) || return
+    ! awk -v nodes=" ${*:2} " '$3 == "running" && index(nodes, " " $5 " ")' <<< "$actors" | grep .
+}
 check_agreement() {
     local words
     until_true 30 find_nodes_to_compare "$WORK/to-compare" > /dev/null ||
         { not_ok "there are nodes to compare with the API, or the lab calls ends_without_cluster"; return; }
     read -ra words < "$WORK/to-compare"
     check "the nodes agree with the API: ${words[*]:1}" nodes_agree "${words[@]}"
+    check "and their actors are ready" until_true 30 actors_are_ready "${words[@]}"
 }
 # Benchmarks use labs, too, and end as they like.
 check_last_agreement() {

@@ -5,7 +5,7 @@
 #include "actors/kubelet/agent/kubelet_stream.h"
 #include "actors/kubelet/chaos/fault_script.h"
 #include "cri/containerd_tasks.pb-c.h"
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/own_process.h"

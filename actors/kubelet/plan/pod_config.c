@@ -18,6 +18,7 @@
 #include "runtime/api/values/quantity.h"
 #include "runtime/format/number.h"
 #include "runtime/linux/dev_machine.h"
+#include "actors/kubelet/plan/dev/pod_dev_ids.h"
 
 // The runtime's lists have the labels and annotations of all pods, and must fit into one message.
 // Troupe reads none of these two.
@@ -157,26 +158,6 @@ bool pod_has_recursive_mounts(const pod_scene_t *s) {
     return features_of(s).recursive_read_only_mounts;
 }
 
-// A machine of `troupe dev` has only the ids that its user has on the computer.
-static err_t check_dev_ids(const pod_scene_t *s, const Core__SecurityContext *own, why_t *why) {
-    const Core__PodSecurityContext *p = s->pod->spec->securitycontext;
-    const int64_t ids[] = {own && own->has_runasuser ? own->runasuser
-                           : p                       ? p->runasuser
-                                                     : 0,
-                           own && own->has_runasgroup ? own->runasgroup
-                           : p                        ? p->runasgroup
-                                                      : 0,
-                           p ? p->fsgroup : 0};
-    for (size_t i = 0; s->is_on_dev_machine && i < LENGTH_OF(ids); i++)
-        if (ids[i] > s->last_dev_id)
-            return why_set(why, ERR_UNSUPPORTED,
-                           "the %s %lld does not exist on a node of `troupe dev`, whose ids go up "
-                           "to %lld; choose a lower one, or widen your range in /etc/sub%s",
-                           i ? "group" : "user", (long long)ids[i], (long long)s->last_dev_id,
-                           i ? "gid" : "uid");
-    return ERR_OK;
-}
-
 static err_t check_user_namespace(const pod_scene_t *s, why_t *why) {
     if (s->is_on_dev_machine && pod_has_own_users(s->pod->spec))
         return why_set(why, ERR_UNSUPPORTED,
@@ -197,7 +178,7 @@ err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t 
                        "FQDN %s is too long (%d characters is the max, %zu characters requested)",
                        name, KERNEL_HOSTNAME_MAX, strlen(name));
     err_t err = find_handler(s, ret_handler, why);
-    if (!err) err = check_dev_ids(s, NULL, why);
+    if (!err) err = pod_dev_ids_check(s, why);
     return err ? err : check_user_namespace(s, why);
 }
 
@@ -589,7 +570,6 @@ err_t pod_container_config(const pod_scene_t *s, const pod_member_t *m, uint32_t
     env_t env = {.arena = arena};
     err_t err = check_not_root(s, m, arena, why);
     if (!err) err = check_user_namespace(s, why);
-    if (!err) err = check_dev_ids(s, c->securitycontext, why);
     if (!err) err = pod_env(s, c, &env, why);
     if (err) return err;
     config->envs = env.at;

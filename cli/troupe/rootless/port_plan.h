@@ -2,7 +2,7 @@
 // Pure.
 #pragma once
 #include "cli/troupe/admin/admin_api.h"
-#include "runtime/linux/dev_switch.h"
+#include "runtime/client/chaos/dev_switch.h"
 
 typedef struct {
     admin_list_t nodes, services, slices, ingresses, pods;

@@ -9,8 +9,8 @@
 //     FOLDER/troupe.sock, troupe-node-2.sock    links to the sockets of the masters
 //     FOLDER/states, orders           see dev_switch.h
 #pragma once
+#include "runtime/client/chaos/dev_switch.h"
 #include "runtime/linux/dev_machine.h"
-#include "runtime/linux/dev_switch.h"
 
 #define SITE_MACHINES         "machines"
 #define SITE_IMAGES           "images"

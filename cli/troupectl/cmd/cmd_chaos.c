@@ -5,9 +5,9 @@
 #include "cli/troupectl/view/timeline.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/base/rng.h"
-#include "runtime/linux/dev_switch.h"
+#include "runtime/client/chaos/dev_switch.h"
 #include "troupe/experiments.pb-c.h"
 
 enum { FOR_DEFAULT_MS = 10 * 1000, DELAY_DEFAULT_MS = 100, OFFSET_DEFAULT_MS = 60 * 1000 };

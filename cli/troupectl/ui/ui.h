@@ -12,8 +12,8 @@
 #include "cli/troupectl/ui/ui_server.h"
 #include "runtime/actor/module.h"
 #include "runtime/api/kinds.h"
+#include "runtime/client/chaos/dev_switch.h"
 #include "runtime/client/record.h"
-#include "runtime/linux/dev_switch.h"
 #include "runtime/page/page_feed.h"
 #include <stdatomic.h>
 

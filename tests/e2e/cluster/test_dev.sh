@@ -205,7 +205,7 @@ soon "all nodes are back" prints_no_line NotReady ctl get nodes
 ctl create deployment victim --image=x --replicas=3 > /dev/null; ctl rollout status deployment/victim > /dev/null
 before=$(ctl get pods -l app=victim -o name)
 experiment() { ctl apply -f - 2>&1 <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: pods}, spec: {duration: 1s, faults: [$1]}}"; } # FAULT
-check_text "a pod cannot be delayed" 'the actions for pods are kill, partition and drop' "$(experiment '{action: delay, targets: [pods/default/a]}')"
+check_text "a pod has no clock to skew" 'the actions for pods are' "$(experiment '{action: skew, offset: 1s, targets: [pods/default/a]}')"
 experiment '{action: kill, targets: [pods/default/victim-*]}' > /dev/null
 soon "an experiment kills a pod" shows "Completed, Passed" ctl chaos report pods
 two_are_left() { [ "$(ctl get pods -l app=victim -o name | grep -cxF "$before")" = 2 ]; }

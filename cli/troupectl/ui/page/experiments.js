@@ -118,7 +118,7 @@ export function guideProgress(scene, run) {
     const status = scene.tables.experiment.get(run.experiment)?.status;
     return h('section.card.progress', { key: 'guide' },
         h('div.row', {}, h('h2', {}, guide.title, h('span.tag', {}, status?.phase ?? 'Pending')),
-            h('span', {}, h('button.text', { onclick: () => scene.choose({ view: 'Experiments', guide: null }) }, 'Show the report'), ' ',
+            h('span.row', {}, h('button.text', { onclick: () => scene.choose({ view: 'Experiments', guide: null }) }, 'Show the report'),
                 h('button.text', { onclick: () => scene.choose({ guide: null }) }, 'Close the guide'))),
         h('ul.plain', {}, guide.expect.map(([text], i) => h('li', {}, h('span.tag', { class: i < run.seen && 'ready' }, i < run.seen ? '✓ seen' : 'not yet'), ` ${text}`))));
 }

@@ -79,7 +79,7 @@ export const GUIDES = [{
     what: 'Makes each sync of the leader\'s disk 200 ms slower for 5 seconds.',
     view: 'Raft',
     expect: [['A sync takes 200 ms or more.', (scene, run) => Number(formerLeader(scene, run)?.row?.syncUs) >= 200e3],
-        ['The leader stays, since it still sends heartbeats.', (scene, run) => hasPassed(scene, run) && !hasNewTerm(scene, run)],
+        ['The store goes on: the leader hands over if a write waits for a second.', hasPassed],
         ['No write fails.', (scene, run) => !statusOf(scene, run)?.errors?.length]],
     fault: model => strike('disk-slow', [leader(model)], { delay: '200ms', for: '5s' }),
 }, {

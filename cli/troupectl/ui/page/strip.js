@@ -36,7 +36,7 @@ function requests(scene, history) {
     const writes = scene.tables.setting.has('writes');
     return h('div.strip', {},
         h('div.row', {},
-            h('span', {}, h('b', {}, 'Requests '), h('span.hint', {}, 'to the API in the last 30 s: '), gapText(longestOf(gaps)),
+            h('span', {}, h('b', { title: 'The last 30 s' }, 'API requests: '), gapText(longestOf(gaps)),
                 h('span.hint.last', {}, last?.error ? `; ${last.error}` : last?.server && `; ${duration(last.ms)} at ${last.server}`)),
             !history.recording && h('label', {}, h('input', { type: 'checkbox', checked: writes, disabled: !scene.isLive,
                 onchange: () => call('probe', { writes: String(!writes) }) }), ' write')),

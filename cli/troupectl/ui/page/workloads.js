@@ -109,7 +109,7 @@ function podFaults(scene, pod) {
     const choice = (/** @type {string} */ text, /** @type {'podScope' | 'podPeers'} */ name, /** @type {string} */ first, /** @type {string[]} */ labels) =>
         h('label.hint', {}, text, h('select', { value: scene.choices[name], onchange: event => scene.choose({ [name]: event.target.value }) },
             h('option', { value: '' }, first), [...new Set(labels)].sort().slice(0, SHOWN.dots).map(label => h('option', { value: label }, `pods with ${label}`))));
-    return h('div', {}, choice('Hit ', 'podScope', 'this pod', pod.labels), isReal && choice(' and traffic with ', 'podPeers', 'anything', others),
+    return h('div.pod-faults', {}, choice('Hit ', 'podScope', 'this pod', pod.labels), isReal && choice('Its traffic with ', 'podPeers', 'anything', others),
         breakIt(scene, target, !isReal ? ['kill'] : podPeers ? ['partition', 'drop'] : ['kill', 'pause', 'delay', 'partition', 'drop']));
 }
 

@@ -1,5 +1,5 @@
 // experiment - Experiment: faults set on the cluster on a schedule.
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/kinds/kind.h"
 #include "runtime/format/duration.h"

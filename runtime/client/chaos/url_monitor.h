@@ -5,7 +5,7 @@
 // like an outage of the whole service.
 #pragma once
 #include "runtime/actor/kit.h"
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/net/http_client.h"
 
 enum {

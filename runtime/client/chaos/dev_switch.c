@@ -1,7 +1,7 @@
-#include "runtime/linux/dev_switch.h"
+#include "runtime/client/chaos/dev_switch.h"
+#include "runtime/actor/faults.h"
 #include "runtime/base/fs.h"
 #include <fcntl.h>
-#include <fnmatch.h>
 #include <unistd.h>
 
 enum { STATES_MAX_BYTES = 1024, LINE_MIN_BYTES = 4 };
@@ -39,7 +39,7 @@ const char *dev_switch_order(const dev_switch_t *self, arena_t *arena, const cha
                   O_WRONLY | O_NONBLOCK | O_CLOEXEC);
     text_t hit = {.arena = arena};
     for (const dev_switch_machine_t *one = self->at; one < self->at + self->len; one++) {
-        if (fnmatch(target + strlen("node/"), one->name, 0) ||
+        if (!pattern_matches(target + strlen("node/"), one->name) ||
             (one->is_up && streq(fault, "start")))
             continue;
         if (fd >= 0 && dprintf(fd, "%s %s %lld\n", fault, one->name, (long long)for_ms) > 0)

@@ -1,7 +1,7 @@
-#include "runtime/client/pod_strikes.h"
+#include "runtime/client/chaos/pod_strikes.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 

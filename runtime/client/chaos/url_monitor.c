@@ -1,4 +1,4 @@
-#include "runtime/client/url_monitor.h"
+#include "runtime/client/chaos/url_monitor.h"
 #include "runtime/format/ip.h"
 
 enum { CODE_CLIENT_ERROR = 400, CODE_SERVER_ERROR = 500 };

@@ -1,4 +1,4 @@
-#include "runtime/api/helpers/experiment.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
 #include "runtime/format/number.h"

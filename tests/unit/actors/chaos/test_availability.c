@@ -1,0 +1,38 @@
+// How requests add up to an availability and a longest gap, and when a demand is missed.
+#include "actors/chaos/availability.h"
+#include "support/leaks.h"
+
+// Sends a request every 100 ms; '.' is a good one.
+static availability_t sum_of(const char *results) {
+    availability_t sum = {0};
+    for (int64_t i = 0; results[i]; i++) availability_add(&sum, 5000 + 100 * i, results[i] == '.');
+    return sum;
+}
+
+Test(availability, a_gap_lasts_until_the_next_good_request)
+{
+    cr_expect_eq(sum_of("....").longest_gap_ms, 0);
+    cr_expect_eq(sum_of(".x..").longest_gap_ms, 100);
+    cr_expect_eq(sum_of("xxx.x.").longest_gap_ms, 300);
+    cr_expect_eq(sum_of(".x.xxxxx").longest_gap_ms, 400, "a gap that has not ended counts");
+}
+
+Test(availability, a_demand_holds_up_to_its_limit)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    Experiments__ExperimentCheck check = EXPERIMENTS__EXPERIMENT_CHECK__INIT;
+    const availability_t sum = sum_of("...xx....."), none = {0};
+    check.address = "http://10.0.0.1/";
+    cr_expect_null(availability_judge(&none, &check, &arena));
+    check.maxgap = "200ms";
+    cr_expect_null(availability_judge(&sum, &check, &arena));
+    cr_expect_not_null(availability_judge(&none, &check, &arena), "no measure meets no demand");
+    check.maxgap = "199ms";
+    cr_expect_not_null(availability_judge(&sum, &check, &arena));
+    check.maxgap = NULL;
+    check.has_minavailability = true;
+    check.minavailability = 80;
+    cr_expect_null(availability_judge(&sum, &check, &arena));
+    check.minavailability = 80.1;
+    cr_expect_not_null(availability_judge(&sum, &check, &arena));
+}
