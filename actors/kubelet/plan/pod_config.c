@@ -18,7 +18,7 @@
 #include "runtime/api/values/quantity.h"
 #include "runtime/format/number.h"
 #include "runtime/linux/dev_machine.h"
-#include "actors/kubelet/plan/dev/pod_dev_ids.h"
+#include "runtime/api/helpers/troupe/pod_dev_ids.h"
 
 // The runtime's lists have the labels and annotations of all pods, and must fit into one message.
 // Troupe reads none of these two.
@@ -178,7 +178,7 @@ err_t pod_sandbox_handler(const pod_scene_t *s, const char **ret_handler, why_t 
                        "FQDN %s is too long (%d characters is the max, %zu characters requested)",
                        name, KERNEL_HOSTNAME_MAX, strlen(name));
     err_t err = find_handler(s, ret_handler, why);
-    if (!err) err = pod_dev_ids_check(s, why);
+    if (!err) err = pod_dev_ids_check(s->pod->spec, s->last_dev_id, why);
     return err ? err : check_user_namespace(s, why);
 }
 

@@ -18,7 +18,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/nul.h"
-#include "actors/kubelet/plan/dev/pod_dev_ids.h"
+#include "runtime/api/helpers/troupe/pod_dev_ids.h"
 
 enum { FILE_MODE_DEFAULT = 0644, OWNER_ONLY = 0600, GROUP_READS = 0440 };
 enum { FILES_MAX_BYTES = 32 << 20, FOLDER_BYTES = 4096 };
@@ -661,7 +661,8 @@ err_t pod_host_steps(const pod_scene_t *scene, arena_t *arena, Node__HostPrepare
     add_pod_links(&s);
     s.group = group_of(spec);
     for (size_t i = 0; i < spec->n_volumes; i++) {
-        err_t err = i ? ERR_OK : pod_dev_ids_check(scene, why); // files get the pod's ids
+        // Files get the pod's ids.
+        err_t err = i ? ERR_OK : pod_dev_ids_check(spec, scene->last_dev_id, why);
         if (!err)
             err = pod_mounts_volume(spec, spec->volumes[i])
                       ? add_volume(&s, spec->volumes[i], why)

@@ -1,4 +1,4 @@
-#include "actors/kubelet/plan/dev/pod_dev_ids.h"
+#include "runtime/api/helpers/troupe/pod_dev_ids.h"
 
 typedef struct {
     int64_t user, group;
@@ -16,20 +16,19 @@ static void note_containers(pod_highest_ids_t *ids, Core__Container *const *all,
     }
 }
 
-err_t pod_dev_ids_check(const pod_scene_t *scene, why_t *why) {
-    const Core__PodSpec *spec = scene->pod->spec;
+err_t pod_dev_ids_check(const Core__PodSpec *spec, int64_t last_id, why_t *why) {
     const Core__PodSecurityContext *shared = spec->securitycontext;
     pod_highest_ids_t ids = {0};
-    if (!scene->is_on_dev_machine) return ERR_OK;
+    if (!last_id) return ERR_OK;
     if (shared) note_ids(&ids, shared->runasuser, shared->runasgroup);
     if (shared) note_ids(&ids, 0, shared->fsgroup);
     note_containers(&ids, spec->initcontainers, spec->n_initcontainers);
     note_containers(&ids, spec->containers, spec->n_containers);
-    const bool is_user = ids.user > scene->last_dev_id;
-    if (!is_user && ids.group <= scene->last_dev_id) return ERR_OK;
+    const bool is_user = ids.user > last_id;
+    if (!is_user && ids.group <= last_id) return ERR_OK;
     return why_set(why, ERR_UNSUPPORTED,
                    "the %s %lld does not exist on a node of `troupe dev`, whose ids go up to %lld; "
                    "choose a lower one, or widen your range in /etc/sub%s",
                    is_user ? "user" : "group", (long long)(is_user ? ids.user : ids.group),
-                   (long long)scene->last_dev_id, is_user ? "uid" : "gid");
+                   (long long)last_id, is_user ? "uid" : "gid");
 }

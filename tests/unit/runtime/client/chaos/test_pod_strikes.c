@@ -15,8 +15,8 @@ static const Core__Pod *pod_of(const char *ns, const char *app, int number, cons
     return (const Core__Pod *)build(
         &arena, &core__pod__descriptor,
         arena_printf(&arena,
-                     "metadata.namespace=%s; metadata.name=%s-%d; metadata.labels[0].key=app; "
-                     "metadata.labels[0].value=%s; status.phase=%s; status.podIPs[0].ip=10.0.0.%d",
+                     "metadata.namespace=%s; metadata.name=%s-%d; "
+                     "metadata.labels[app]=%s; status.phase=%s; status.podIPs[0].ip=10.0.0.%d",
                      ns, app, number, app, phase, number));
 }
 
