@@ -300,16 +300,19 @@ static bool has_begun(const Core__PodStatus *stored) {
     return false;
 }
 
-// The runtime has lost a pod that has run, as when its damaged state was set aside. With the policy
-// Never, its containers must not run a second time.
+// The runtime has lost a pod that has run, as when its damaged state was set aside.
+static bool is_lost(const pod_t *self) {
+    return self->looked && !self->final_ && !self->leaving && !self->gone && !self->sandboxes.len &&
+           !self->sandbox_busy && self->pod->status && has_begun(self->pod->status);
+}
+
+// With the policy Never, its containers must not run a second time.
 static void fail_if_lost(actor_t *me) {
     pod_t *self = actor_state(me);
-    const Core__PodStatus *stored = self->pod->status;
-    if (!self->looked || self->final_ || self->leaving || self->gone || !stored) return;
-    if (self->sandboxes.len || self->sandbox_busy || self->looking) return;
+    if (!is_lost(self) || self->looking) return;
     for (size_t i = 0; i < self->containers.len; i++)
         if (!is_empty(self->containers.at[i].sandbox_id)) return; // else it was only recalled
-    if (!streq(or_empty(self->pod->spec->restartpolicy), "Never") || !has_begun(stored)) return;
+    if (!streq(or_empty(self->pod->spec->restartpolicy), "Never")) return;
     pod_keep_stored_ends(self, actor_wall_ms(me));
     pod_fail(self, "ContainerStatusUnknown",
              "The container runtime no longer has the pod, and its restartPolicy is Never");
@@ -384,6 +387,8 @@ static void settle(actor_t *me) {
     SUSPECT_MARK(pod_suspect(self->record));
     if (!self->pod || !self->stirred) return;
     if (pod_remains_is_checking(self) || is_reading_termination_message(self)) return;
+    if (self->sandboxes.len) self->remains = POD_REMAINS_UNCHECKED;
+    if (is_lost(self) && !pod_remains_clear_lost(me)) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
     fail_if_lost(me);

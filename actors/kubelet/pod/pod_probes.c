@@ -57,6 +57,8 @@ static uint64_t tag_of(size_t member, probe_kind_t kind) {
 static const pod_container_t *running(pod_t *self, actor_t *me, size_t member, probe_kind_t kind) {
     const pod_view_t view = pod_view_of(self, me);
     const pod_container_t *c = pod_newest(&view, &self->members.at[member]);
+    if (c && self->containers_more.at[pod_container_at(self, c->id)].remains == POD_REMAINS_FOUND)
+        return NULL;
     return pod_is_up(c) && (!c->stopping || kind == PROBE_READINESS) ? c : NULL;
 }
 

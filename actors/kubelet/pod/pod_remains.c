@@ -10,13 +10,19 @@
 // During CHECKING the pod performs and reports nothing. That takes one message if the runtime has
 // removed the cgroup, as it usually has. During FOUND the container counts as one that is being
 // stopped, and the rest of the pod goes on.
+//
+// A runtime that has lost its records of a whole pod names no container. Then the pod's own cgroup
+// is removed, and the pod waits for that.
 #include "actors/kubelet/pod/pod_state.h"
+
+#define WHOLE_POD "" // in place of a container's id
 
 static void ask_removal(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     const pod_scene_t scene = pod_scene_of(self, me);
     arena_t *arena = actor_arena(me);
-    const char *cgroup = arena_printf(arena, "%s/%s", pod_cgroup(&scene, arena), id);
+    const char *cgroup = pod_cgroup(&scene, arena);
+    if (!streq(id, WHOLE_POD)) cgroup = arena_printf(arena, "%s/%s", cgroup, id);
     const Node__HostRemove request = {.base.descriptor = &node__host_remove__descriptor,
                                       .n_cgroups = 1,
                                       .cgroups = &cgroup};
@@ -31,8 +37,31 @@ void pod_remains_check(actor_t *me, size_t at) {
     if (*remains == POD_REMAINS_CHECKING) ask_removal(me, self->containers.at[at].id);
 }
 
+static bool awaits_report(const pod_t *self, size_t at) {
+    const pod_container_t *c = &self->containers.at[at];
+    return self->containers_more.at[at].remains != POD_REMAINS_UNCHECKED &&
+           c->state != CONTAINER_EXITED;
+}
+
+bool pod_remains_clear_lost(actor_t *me) {
+    pod_t *self = actor_state(me);
+    if (self->args->kubelet->simulated) return true;
+    if (self->remains == POD_REMAINS_UNCHECKED && !self->looking) {
+        self->remains = POD_REMAINS_CHECKING;
+        ask_removal(me, WHOLE_POD);
+    }
+    for (size_t i = 0; i < self->containers.len; i++)
+        if (awaits_report(self, i)) return false;
+    return self->remains == POD_REMAINS_NONE && !self->looking && !self->look_failed;
+}
+
 void pod_remains_removed(actor_t *me, const op_t *op) {
     pod_t *self = actor_state(me);
+    if (streq(op->id, WHOLE_POD)) {
+        self->remains = POD_REMAINS_NONE;
+        self->prepared = false; // makes the cgroup again
+        return pod_look(me);
+    }
     const size_t at = pod_container_at(self, op->id);
     if (at == SIZE_MAX) return;
     self->containers_more.at[at].remains = POD_REMAINS_NONE;
@@ -57,8 +86,8 @@ static void count_as_stopping(actor_t *me, size_t at) {
 void pod_remains_failed(actor_t *me, const op_t *op, err_t err) {
     pod_t *self = actor_state(me);
     const size_t at = pod_container_at(self, op->id);
-    if (at == SIZE_MAX) return;
-    if (err == ERR_CONFLICT) count_as_stopping(me, at);
+    if (at == SIZE_MAX && !streq(op->id, WHOLE_POD)) return;
+    if (at != SIZE_MAX && err == ERR_CONFLICT) count_as_stopping(me, at);
     const op_t *pause = pod_op(self, OP_REMAINS_PAUSE, op->id, NULL);
     actor_timer(me, POD_TAG_OP + pause->number, POD_EXIT_LOOK_MS);
 }
@@ -68,5 +97,5 @@ void pod_remains_retry(actor_t *me, const op_t *pause) { ask_removal(me, pause->
 bool pod_remains_is_checking(const pod_t *self) {
     for (size_t i = 0; i < self->containers_more.len; i++)
         if (self->containers_more.at[i].remains == POD_REMAINS_CHECKING) return true;
-    return false;
+    return self->remains == POD_REMAINS_CHECKING;
 }

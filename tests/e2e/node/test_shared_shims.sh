@@ -118,6 +118,22 @@ on m1 fsfreeze -u "$frozen"
 check "its pod fails when that process has exited" until_true 30 job_is '^Failed false .*terminated'
 check "and nothing of it runs" eval '! process_of 7017'
 
+# ---- containerd forgets running pods -----------------------------------------------------------------------------
+database=$WORK/m1/data/containerd/io.containerd.metadata.v1.bolt/meta.db
+has_failed() { [ "$(ctl get pod "$1" -o jsonpath='{.status.phase}')" = Failed ]; }
+for number in 7020 7022; do
+    cp "$database" "$WORK/older.db"
+    run "never$number" $number '' 'restartPolicy: Never'; run "always$number" $((number + 1))
+    await 30 is_ready "never$number"; await 30 is_ready "always$number"
+    former=$(process_of $((number + 1))) containerd=$(cut -d ' ' -f 1 "$WORK/m1/run/containerd.pid")
+    on m1 kill -STOP "$containerd"; cp "$WORK/older.db" "$database"; on m1 kill -9 "$containerd"
+    [ $number = 7020 ] || kill_actors
+    check "a forgotten pod with the policy Never fails ($number)" until_true 60 has_failed "never$number"
+    check "when nothing of it runs" eval "! process_of $number"
+    check "another one starts again" until_true 60 has_new_process $((number + 1)) "$former"
+    check "and runs once" test "$(process_of $((number + 1)) | wc -l)" = 1
+done
+
 # ---- no sharing --------------------------------------------------------------------------------------------------
 exec {trial}> "$WORK/m1/run/upgrade-trial"; flock "$trial"
 run early 7013
