@@ -58,7 +58,7 @@ machines() { # BUG OPTION…
     user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s --run ': > cloud.$TROUPE_EXPLORE_JOB' --apply widget.yaml \
         --delete widget.yaml --apply paused.yaml --check '[ -z "$(sort cloud.$TROUPE_EXPLORE_JOB | uniq -d)" ]' "${@:2}" -- python3 machines.py "$1" 2>&1 | tr '\n' ' '
 }
-declare -A shown=([ignores]='configmaps default/demo: 0 at rest' [repeats]='check .*exit code 1.*> orders a machine'
+declare -A shown=([ignores]='with refused:[^ ]* +configmaps default/demo: .*the program gets 500' [repeats]='check .*exit code 1.*> orders a machine'
     [blind]='an update without a resourceVersion.*update configmaps default/demo: data.ready' [mistakes]='firstPaused.*--fault=(kill|expired):3-4')
 if [ -n "${EXPLORE_QUICK:-}" ]; then
     check_text "an update without a resourceVersion is found" "${shown[blind]}" "$(machines blind --fault conflict:2:update:configmaps:1:demo)"
