@@ -94,6 +94,7 @@ static start_check_t look(arena_t *arena, const topology_vars_t *vars, const top
     c.view.stores = stores;
     c.view.stores_len = c.stores.len;
     c.view.has_data = !access(r->copy, F_OK) || !access(last_start_file(arena, r->data), F_OK);
+    c.view.names_others = t && t->machines && store_damage_count_machines(vars->config) > 1;
     if (!t || !r->exists) return c;
     c.former_store = find_former_store(r, c.stores);
     c.view.has_former_store = c.former_store;
@@ -170,6 +171,12 @@ static err_t decide(const start_check_t *c, why_t *why) {
                        "this machine's cluster is in %s, and this topology would found another "
                        "one in %s. Start the earlier topology, or type `troupe reset` first",
                        c->former_store, store);
+    case START_CAUSE_OTHER_MASTERS:
+        return why_set(why, ERR_CONFLICT,
+                       "%s is empty, and %s/machines names other masters. To return to their "
+                       "cluster, %s. If all are lost: `troupe restore FILE`. To found a new "
+                       "cluster instead: `troupe reset --set-aside`",
+                       store, r->vars->config, cure_with_peers(c));
     }
     return err;
 }

@@ -20,11 +20,27 @@ bool start_plan_rebuilds(const start_view_t *view, size_t store) {
     return is_lost(s) && view->has_data && (s->joins || s->has_peers);
 }
 
+// The first master began alone, and its configuration stays so when others have joined.
+static bool founds_beside_others(const start_view_t *view) {
+    bool founds = view->stores_len;
+    for (size_t i = 0; i < view->stores_len; i++) {
+        const start_store_t *s = &view->stores[i];
+        founds &= !s->has_log && !s->is_marked && !s->joins && !s->has_peers;
+    }
+    return founds && view->names_others;
+}
+
+// Without a record, the data folder may still be one that the user has given up.
+static start_plan_t check_founding(const start_view_t *view) {
+    return founds_beside_others(view) ? refuses(START_CAUSE_OTHER_MASTERS, 0)
+                                      : (start_plan_t){.verdict = START_GOES};
+}
+
 start_plan_t start_plan(const start_view_t *view) {
-    static const start_plan_t goes = {.verdict = START_GOES};
     if (view->is_unfinished) return refuses(START_CAUSE_UNFINISHED, 0);
     if (view->lacks_disk) return waits(START_CAUSE_DISK);
-    if (!view->is_recorded) return view->has_broken_link ? waits(START_CAUSE_LINK) : goes;
+    if (!view->is_recorded)
+        return view->has_broken_link ? waits(START_CAUSE_LINK) : check_founding(view);
     bool has_data = view->has_data, founds = view->stores_len;
     for (size_t i = 0; i < view->stores_len; i++) {
         const start_store_t *s = &view->stores[i];
@@ -38,5 +54,5 @@ start_plan_t start_plan(const start_view_t *view) {
     if (!has_data) return refuses(START_CAUSE_DATA_MISSING, 0);
     if (founds && view->has_former_store) return refuses(START_CAUSE_SECOND_CLUSTER, 0);
     if (view->is_outdated_copy) return refuses(START_CAUSE_OUTDATED_COPY, 0);
-    return view->lacks_needed_file ? refuses(START_CAUSE_NEEDED_FILE, 0) : goes;
+    return view->lacks_needed_file ? refuses(START_CAUSE_NEEDED_FILE, 0) : check_founding(view);
 }

@@ -23,6 +23,7 @@ typedef struct {
     const start_store_t *stores; // those that the start would open
     size_t stores_len;
     bool has_former_store; // a recorded store that it would not open has a log
+    bool names_others;     // the folder of machines has several masters or witnesses
     bool is_outdated_copy, lacks_needed_file;
 } start_view_t;
 
@@ -37,6 +38,7 @@ typedef enum {
     START_CAUSE_STORE_OF_OTHER,
     START_CAUSE_DATA_MISSING,
     START_CAUSE_SECOND_CLUSTER,
+    START_CAUSE_OTHER_MASTERS,
     START_CAUSE_OUTDATED_COPY,
     START_CAUSE_NEEDED_FILE,
 } start_cause_t;

@@ -33,10 +33,22 @@ check "a lost CA is given up as advised" obey m1
 check "the master starts" t m1 up -d
 check "with its Secrets" ctl get secret word
 
-# ---- a recovery was a mistake
+# ---- the first of two masters gives its data folder up
 read -ra line < <(t m1 token create | join_line)
 check "a second master joins" cluster m2 join "${line[@]}" --master
 await 60 ctl wait --for=condition=StoreMember machine/m2 --timeout=10s
+on_new() { troupe m1 "$@" --data "$WORK/m1/new" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" 2>&1; } # VERB…
+down m1; cp -a "$WORK/m1/config/data-folders" "$WORK/records"
+read -ra words < <(on_new up -d | accept_words)
+check "its loss is accepted for a new folder" on_new "${words[@]}"
+check_text "the master founds no second cluster there" 'other masters.*token create --replace m1' "$(on_new up -d --node m1 --node-ip "${IP_OF[m1]}")"
+down m1; mv "$WORK/m1/config/topology.yaml" "$WORK"
+check_text "nor without its topology" 'other masters.*token create --replace m1' "$(on_new up -d --node m1 --node-ip "${IP_OF[m1]}")"
+check "and makes no store" test ! -e "$WORK/m1/new/store"
+down m1; mv "$WORK/topology.yaml" "$WORK/m1/config"; rm -rf "$WORK"/m1/{new,config/data-folders}; mv "$WORK/records" "$WORK/m1/config/data-folders"
+check "its former folder still serves" both_up
+
+# ---- a recovery was a mistake
 accepts() { [ "$(from_lan curl -sk -m 5 -o /dev/null -w '%{http_code}' -H "Authorization: Bearer $2" "https://${IP_OF[$1]}:6443/apis")" = 200 ]; } # HOST TOKEN
 set_token() { echo "$2,anna,1" > "$WORK/tokens"; chmod 600 "$WORK/tokens"; t "$1" config set "tokenFile=$WORK/tokens" > /dev/null; } # HOST TOKEN
 down m1; cp -a "$WORK/m2/data/pki" "$WORK/older-pki"; t m1 up -d > /dev/null
