@@ -45,6 +45,7 @@ typedef struct {
     bool full;           // and the store was told so
     VEC(blob_t *) queue; // writes that found no room in the log, in order; owned
     bool has_mark;       // DISK_REJOIN_MARK is in the folder
+    bool is_cluster_named; // by that mark
     lineage_t lineage;
     journal_position_t verified;
 } disk_t;
@@ -281,9 +282,12 @@ static char *mark_path(const disk_t *self) {
 static err_t look_for_mark(disk_t *self, why_t *why) {
     CLEANUP(free_charp) char *path = mark_path(self);
     file_t *mark = NULL;
+    uint64_t bytes = 0;
     err_t err = files_open(self->files, path, FILE_OPEN_READ, &mark, why);
+    if (err == ERR_OK) err = file_size(mark, &bytes, why);
     file_close(&mark);
     self->has_mark = err == ERR_OK;
+    self->is_cluster_named = bytes > 0;
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
@@ -347,6 +351,7 @@ static void reply_state(actor_t *me, const message_t *msg) {
     state->log_bytes = journal_bytes(self->journal);
     state->torn_bytes = journal_torn_bytes(self->journal);
     state->rejoin = self->has_mark;
+    state->is_cluster_named = self->is_cluster_named;
     actor_reply(me, msg, &state->base);
 }
 

@@ -168,6 +168,7 @@ typedef struct {
     bool joins;         // its first configuration is not ours to make
     rejoin_t rejoin;
     uint64_t rejoin_ask; // 0: nothing is asked
+    bool is_cluster_named; // a join has given this empty member its cluster's id
     bool is_removed;     // the others have gone on without us
     int64_t measured_ms; // see measure.c
     blob_t *verified;    // the last key that verify.c has read; NULL: it starts at the first

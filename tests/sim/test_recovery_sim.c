@@ -270,7 +270,7 @@ static void meet_successor(recovery_world_t *w, recovery_master_t *m) {
     run_for(w, 3 * (int64_t)RESTART_MS);
 }
 
-static void rebuild(recovery_world_t *w, recovery_master_t *m) {
+static void rebuild(recovery_world_t *w, recovery_master_t *m, const char *mark_text) {
     world_host_t *host = host_of(m);
     CLEANUP(file_close) file_t *mark = NULL;
     why_t why;
@@ -281,7 +281,8 @@ static void rebuild(recovery_world_t *w, recovery_master_t *m) {
     host->kv = host->store.kv = kv_map_new();
     cr_assert(!files_make_dir(host->files, "/d", &why) &&
               !files_open(host->files, "/d/" DISK_REJOIN_MARK, FILE_OPEN_CREATE, &mark, &why) &&
-              !file_sync(mark, &why) && !files_sync_dir(host->files, "/d", &why));
+              !file_write_at(mark, 0, bytes_of_str(mark_text), &why) && !file_sync(mark, &why) &&
+              !files_sync_dir(host->files, "/d", &why));
     m->is_reached = true;
 }
 
@@ -329,7 +330,7 @@ static void tell_story(recovery_world_t *w) {
         if (&w->masters[i] != w->survivor) meet_successor(w, &w->masters[i]);
     if (is_replaced(w->survivor)) FAIL(w, "the old cluster has stopped the new one");
     for (size_t i = 0; i < MASTERS && !*w->fault; i++) {
-        if (&w->masters[i] != w->survivor) rebuild(w, &w->masters[i]);
+        if (&w->masters[i] != w->survivor) rebuild(w, &w->masters[i], "");
         run_with_power_cuts(w, 1);
     }
     for (size_t i = 0; i < MASTERS; i++) power_off(&w->masters[i], STEP_MS);
@@ -343,8 +344,7 @@ static void tell_story(recovery_world_t *w) {
     check_keys(w, w->dropped.at, w->dropped.len, false);
 }
 
-// Returns the number of writes that the old cluster has acknowledged after the recovery.
-static size_t play(recovery_world_t *w, uint64_t seed) {
+static void open_world(recovery_world_t *w, uint64_t seed) {
     *w = (recovery_world_t){.survivor = &w->masters[seed % MASTERS], .now_ms = 1};
     log_set_level(LOG_LEVEL_ERROR);
     rng_init(&w->rng, seed);
@@ -358,14 +358,23 @@ static size_t play(recovery_world_t *w, uint64_t seed) {
         w->masters[i] = (recovery_master_t){w, i};
         start_master(&w->masters[i], SIDE_OLD);
     }
-    spawn(w->sides[SIDE_OLD].sim, "old", &writer_actor, &w->writers[SIDE_OLD]);
-    tell_story(w);
-    size_t dropped = w->dropped.len;
+}
+
+static void close_world(recovery_world_t *w) {
     for (size_t i = 0; i < SIDES; i++) world_close(&w->sides[i]);
     scratch_remove(w->scratch);
     free(w->dir);
     vec_done(&w->kept);
     vec_done(&w->dropped);
+}
+
+// Returns the number of writes that the old cluster has acknowledged after the recovery.
+static size_t play(recovery_world_t *w, uint64_t seed) {
+    open_world(w, seed);
+    spawn(w->sides[SIDE_OLD].sim, "old", &writer_actor, &w->writers[SIDE_OLD]);
+    tell_story(w);
+    size_t dropped = w->dropped.len;
+    close_world(w);
     return dropped;
 }
 
@@ -380,6 +389,35 @@ Test(recovery, old_masters_stop_and_no_write_of_the_survivor_is_lost)
     }
     cr_expect(dropped || seeds_count(6) < 6, "the old cluster never served beside the new one");
     ASSERT_NO_LEAKS();
+}
+
+// Returns true if an empty member follows the only other one that it reaches.
+static bool follows(const char *mark_text, bool is_successor) {
+    recovery_world_t w;
+    open_world(&w, 0);
+    recovery_master_t *empty = &w.masters[1], *other = &w.masters[2];
+    power_off(w.survivor, SETTLE_MS);
+    power_off(other, SETTLE_MS);
+    rebuild(&w, empty, mark_text);
+    run_for(&w, RESTART_MS);
+    const uint64_t own_id = empty->hello.cluster;
+    *other = (recovery_master_t){.w = &w,
+                                 .number = other->number,
+                                 .side = SIDE_NEW,
+                                 .hello = link_member_from(world_names[other->number], NEW_ID,
+                                                           &own_id, is_successor),
+                                 .is_reached = true};
+    run_for(&w, RESTART_MS);
+    const bool has_left = empty->side == SIDE_NEW;
+    close_world(&w);
+    return has_left;
+}
+
+Test(recovery, after_a_join_an_empty_member_follows_only_a_successor)
+{
+    cr_expect(follows("", false));
+    cr_expect_not(follows("0000000000000007", false));
+    cr_expect(follows("0000000000000007", true));
 }
 
 static void must_be_found(canary_t canary, const char *found_by) {

@@ -286,7 +286,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
                                        .before = a->before};
     err = a->replaced ? replacement_begin(&replacement, &answer, why)
                       : ask(arena, &client, &self, &answer, why);
-    if (!err && a->replaced) err = replacement_set_aside(&replacement, why);
+    if (!err && a->replaced) err = replacement_set_aside(&replacement, answer.cluster, why);
     if (!err) err = set_up(arena, a, &self, &answer, &is_new, why);
     if (!err && a->replaced) err = replacement_forget(&replacement, why);
     if (!err && (is_new || a->replaced || !service_has_started(&a->vars))) {

@@ -130,15 +130,17 @@ err_t replacement_begin(const replacement_t *r, join_answer_t *ret_answer, why_t
 
 // ---- this machine's past ------------------------------------------------------------------------
 // The store comes first: with its mark, no start founds a cluster.
-err_t replacement_set_aside(const replacement_t *r, why_t *why) {
+err_t replacement_set_aside(const replacement_t *r, const char *cluster, why_t *why) {
     CLEANUP(free_charp) char *kept = NULL;
+    const char *store = arena_printf(r->arena, "%s/store", r->vars->data);
     if (r->self->role == MACHINE_WORKER) return ERR_OK;
     err_t err = fs_make_dirs(r->vars->data, 0700, why);
     if (!err)
-        err = offline_rebuild(folder_link_follow(r->arena,
-                                                 arena_printf(r->arena, "%s/store", r->vars->data)),
-                              DISK_REJOIN_MARK, &kept, why);
+        err = offline_rebuild(folder_link_follow(r->arena, store), DISK_REJOIN_MARK, &kept, why);
     if (kept) printf("the old data are in %s\n", kept);
+    if (!err)
+        err = fs_replace(arena_printf(r->arena, "%s/" DISK_REJOIN_MARK, store), cluster,
+                         strlen(cluster), 0600, why);
     return err ? err : former_keys_set_aside(r->arena, r->vars, why);
 }
 

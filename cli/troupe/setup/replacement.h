@@ -29,8 +29,9 @@ err_t replacement_check_settings(const char *topology, const topology_vars_t *va
 // Stops Troupe here, and has the master take this machine's key. After a refusal Troupe runs as
 // before. It asks the user if a disk of the last start is not mounted.
 err_t replacement_begin(const replacement_t *r, join_answer_t *ret_answer, why_t *why) MUST_USE;
-// Moves the store and the keys of a master aside. Its next start gets them from the others.
-err_t replacement_set_aside(const replacement_t *r, why_t *why) MUST_USE;
+// Moves the store and the keys of a master aside. Its next start gets them from the cluster with
+// this id, or from a successor of it.
+err_t replacement_set_aside(const replacement_t *r, const char *cluster, why_t *why) MUST_USE;
 // Removes what this machine has recorded about its former data.
 err_t replacement_forget(const replacement_t *r, why_t *why) MUST_USE;
 // Waits until a member votes. Has the cluster fetch the node's missing volumes, and prints each
