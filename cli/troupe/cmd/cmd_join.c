@@ -12,6 +12,7 @@
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/check/settings_trial.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/masters/shared_settings.h"
 #include "cli/troupe/record/data_choice.h"
@@ -98,7 +99,13 @@ static bool is_member(const join_args_t *a) {
             *or_empty(last.topology) == '/' && fs_is_missing(last.topology));
 }
 
-static err_t check_machine(const join_args_t *a, why_t *why) {
+// All masters have the same apiPort, so the line shows it before the master is asked.
+static const char *other_api_port(const char *master) {
+    const char *port = strrchr(master, ':') + 1;
+    return streq(port, REQUIREMENTS_API_PORT) ? NULL : port;
+}
+
+static err_t check_machine(const join_args_t *a, const char *master, why_t *why) {
     static const unsigned needs[] = {[MACHINE_MASTER] = NEEDED_BY_MASTER,
                                      [MACHINE_WITNESS] = NEEDED_BY_WITNESS,
                                      [MACHINE_WORKER] = NEEDED_BY_WORKER};
@@ -118,6 +125,7 @@ static err_t check_machine(const join_args_t *a, why_t *why) {
                        a->master || a->witness ? " --delete-data" : "");
     text_t missing = TEXT_HEAP;
     unsigned waived = config_check_has_own_cni(&a->vars) ? REQUIREMENTS_OWN_CNI : 0;
+    if (other_api_port(master)) waived |= REQUIREMENTS_OTHER_API_PORT;
     if (!service_runs(&a->vars)) requirements_missing_here(&missing, needs[role_of(a)] | waived);
     if (missing.len) err = why_set(why, ERR_UNAVAILABLE, "%s", text_str(&missing));
     text_done(&missing);
@@ -229,6 +237,18 @@ static err_t ask(arena_t *arena, const https_client_t *master, const machine_ent
 }
 
 // ---- this machine -------------------------------------------------------------------------------
+static err_t try_settings(arena_t *arena, const join_args_t *a, const char *json, why_t *why) {
+    topology_t topology;
+    if (!a->master || !json) return ERR_OK;
+    err_t err = topology_load(arena, "@cluster-master", &a->vars, &topology, why);
+    if (!err) err = settings_trial_check(arena, &topology, json, why);
+    if (err != ERR_CONFLICT) return err;
+    return why_set(why, err,
+                   "this master cannot start with a setting of the cluster: %s. Remove the cause, "
+                   "and type the line again",
+                   arena_strdup(arena, why->text));
+}
+
 static err_t set_up(arena_t *arena, const join_args_t *a, const machine_entry_t *self,
                     const join_answer_t *answer, bool *ret_is_new, why_t *why) {
     bool stores = self->role == MACHINE_MASTER || self->role == MACHINE_WITNESS;
@@ -258,7 +278,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     if (self.role != MACHINE_WORKER) self.address = a->address ? a->address : a->vars.node_ip;
     join_answer_t answer = {0};
     bool is_new = true;
-    err_t err = check_machine(a, why);
+    err_t err = check_machine(a, master, why);
     const char *topology = arena_printf(arena, "@cluster-%s", machine_role_text(self.role));
     if (!err && a->replaced) err = shared_settings_sync(&a->vars, why); // it writes lost copies
     if (!err && a->replaced) err = replacement_check_settings(topology, &a->vars, why);
@@ -269,6 +289,10 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     // A master whose keys differ from those of its peers is replaced, too.
     if (!err && !(a->replaced && is_known_master(arena, &a->vars, master)))
         err = check_former_cluster(arena, a, ca, why);
+    if (!err && other_api_port(master))
+        err = try_settings(
+            arena, a,
+            json_printf(arena, "{'" SHARED_SETTINGS_PORT "':'%s'}", other_api_port(master)), why);
     if (!err && !machine_setup_is_done(&a->vars) && !service_runs(&a->vars) &&
         !fs_is_missing(arena_printf(arena, "%s/" IMPORT_FOLDER, a->vars.data)))
         err = iptables_clean_former_cluster(arena, why);
@@ -286,6 +310,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
                                        .before = a->before};
     err = a->replaced ? replacement_begin(&replacement, &answer, why)
                       : ask(arena, &client, &self, &answer, why);
+    if (!err) err = try_settings(arena, a, answer.settings, why);
     if (!err && a->replaced) err = replacement_set_aside(&replacement, answer.cluster, why);
     if (!err) err = set_up(arena, a, &self, &answer, &is_new, why);
     if (!err && a->replaced) err = replacement_forget(&replacement, why);

@@ -110,7 +110,9 @@ static err_t next_values(const shared_value_t *v, const topology_t *t, const cha
     node_t *given = NULL, *in_use = NULL;
     err_t err = add_as_flags(v->arena, words, len, &typed, why);
     if (!err) err = check_values(v->arena, &typed, t, why);
-    if (!err) err = shared_settings_in_use(v->arena, &typed, &given, why);
+    if (!err)
+        err = len ? shared_settings_in_use(v->arena, &typed, &given, why)
+                  : settings_trial_preview(v->arena, t, &given, why);
     if (!err) err = check_lists(given, why);
     // Its own files may be the reason for the command.
     if (!err && !shared_settings_in_use(v->arena, t, &in_use, NULL))

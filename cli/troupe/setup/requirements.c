@@ -19,7 +19,7 @@ const host_requirement_t requirements[] = {
      NODES},
     {"6440", NULL, REQUIREMENT_PORT, NEEDED_BY_MASTER}, // workers and troupectl
     {"6441", NULL, REQUIREMENT_PORT, PEERS},            // masters among each other
-    {"6443", NULL, REQUIREMENT_PORT, NEEDED_BY_MASTER}, // HTTPS
+    {REQUIREMENTS_API_PORT, NULL, REQUIREMENT_PORT, NEEDED_BY_MASTER},
     {0},
 };
 
@@ -41,6 +41,7 @@ void requirements_missing(text_t *out, unsigned role, requirement_has_fn *has, v
     text_t packages = TEXT_HEAP;
     for (const host_requirement_t *r = requirements; r->name; r++) {
         if (r->type == REQUIREMENT_FILE && role & REQUIREMENTS_OWN_CNI) continue;
+        if (streq(r->name, REQUIREMENTS_API_PORT) && role & REQUIREMENTS_OTHER_API_PORT) continue;
         if ((r->roles & role) && !has(arg, r->type, r->name)) say_missing(out, r, &packages);
     }
     if (packages.len) text_addf(out, "packages are missing: apt install%s\n", text_str(&packages));

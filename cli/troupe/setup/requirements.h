@@ -19,6 +19,10 @@ typedef struct {
 
 enum { NEEDED_BY_MASTER = 1, NEEDED_BY_WORKER = 2, NEEDED_BY_WITNESS = 4 };
 enum { REQUIREMENTS_OWN_CNI = 256 }; // added to a role: the CNI plugins are in a folder of the user
+enum {
+    REQUIREMENTS_OTHER_API_PORT = 512
+}; // the same: the cluster's API is not at the default port
+#define REQUIREMENTS_API_PORT "6443"
 extern const host_requirement_t requirements[]; // ends with an empty row
 
 // Is it there? Of a port: is it free?

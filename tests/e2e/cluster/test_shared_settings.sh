@@ -57,6 +57,9 @@ check_text "a master's own key is named" 'tokenFile in .*config.yaml:1 wins' "$(
 echo '{}' > "$own/config.yaml"; rm "$own"/{tokens,policy.yaml} "$WORK/tokens"; mv "$own/keys.txt" "$WORK/keys.txt"; restart m1 > /dev/null
 check "without it, all follow the cluster" until_true 60 all_answer 200 third
 check "and read the Secrets" until_true 30 all_read early
+check "a key is set, and shared before that master has taken it" eval 'until_true 30 t m2 config set certSANs=kept.example && t m2 config share'
+check "it stays" until_true 60 eval 'has_name m1 kept.example && has_name m2 kept.example'
+await 60 all_answer 200 third
 check_text "a missing file is refused" 'nothing was changed: .*nowhere' "$(t m2 config set "auditPolicy=$WORK/nowhere")"
 echo 'rules: [{level: Loud}]' > "$WORK/bad.yaml"
 check_text "so is a wrong one" 'nothing was changed' "$(t m2 config set "auditPolicy=$WORK/bad.yaml")"
@@ -88,12 +91,15 @@ rm "$WORK/m2/data/settings/cluster.json"; kill_actors m2
 check "so is a lost one" until_true 60 eval 'all_answer 200 third && all_read late'
 
 # ---- a value with which one master cannot start -------------------------------------------------------------------
-on m2 python3 -c 'import os, socket, sys, time
-s = socket.create_server(("", 7443))
-open(sys.argv[1], "w").close()
-while os.path.exists(sys.argv[1]): time.sleep(0.2)' "$WORK/port-taken" &
+take_port() { # HOST PORT FILE: until that file is deleted
+    on "$1" python3 -c 'import os, socket, sys, time
+s = socket.create_server(("", int(sys.argv[1])))
+open(sys.argv[2], "w").close()
+while os.path.exists(sys.argv[2]): time.sleep(0.2)' "$2" "$3" &
+    await 30 test -e "$3"
+}
 refuses() { t m1 status | grep 'm2.*could not start with a new setting'; }
-await 30 test -e "$WORK/port-taken"
+take_port m2 7443 "$WORK/port-taken"
 check "a port that only m2 has in use is set" until_true 30 t m1 config set apiPort=7443 certSANs=third.example
 check "m2 takes the other key, and serves on" until_true 60 has_name m2 third.example
 check "status says so" until_true 60 refuses
@@ -139,3 +145,19 @@ check "brings the users back" until_true 60 all_answer 200 third
 check "and the keys of Secrets" until_true 30 eval 'all_read early && all_read late'
 check "a key is removed" t m3 config set tokenFile= --force
 check "and its users with it" until_true 60 all_answer 401 third
+
+# ---- a master joins a cluster with another port -------------------------------------------------------------------
+host_add m4 14; images || exit 1
+serves_at() { from_lan curl -sk -m "$(limit_s 5)" "https://${IP_OF[$1]}:$2/livez"; } # HOST PORT
+await 60 t m3 config set apiPort=7443 --force; await 60 serves_at m3 7443
+await 30 t m3 token create; read -ra line < <(t m3 token create | join_line)
+take_port m4 7443 "$WORK/shared-taken"; take_port m4 6443 "$WORK/default-taken"
+check_text "the join is refused while that port is in use" 'apiPort: .*has the port 7443' "$(cluster m4 join "${line[@]}" --master 2>&1)"
+check "and makes no Machine" prints_no_line '^m4' ctl get machines
+rm "$WORK/shared-taken"; await 30 eval '! on m4 ss -Hltn | grep -w 7443'
+mkdir -p "$WORK/m4/config"; echo "auditLog: $WORK/nowhere/log" > "$WORK/m4/config/config.yaml"
+check_text "it tries the other settings, too" 'setting of the cluster: .*auditLog' "$(cluster m4 join "${line[@]}" --master 2>&1)"
+rm "$WORK/m4/config/config.yaml"
+check "it does not need the default port" cluster m4 join "${line[@]}" --master
+check "and serves at the cluster's" until_true 60 serves_at m4 7443
+rm "$WORK/default-taken"
