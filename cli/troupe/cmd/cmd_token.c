@@ -1,5 +1,6 @@
 // token - tokens by which new machines join the cluster.
 #include "cli/troupe/admin/replace_line.h"
+#include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/setup/machine_ports.h"
 #include "cli/troupe/topology/vars.h"
@@ -40,12 +41,29 @@ static err_t read_ttl(const char *text, int64_t *ret_ms, why_t *why) {
     return ERR_OK;
 }
 
+// A machine stops when it is replaced, so its own line must name another master.
+static err_t choose_address(arena_t *arena, const token_args_t *args, const char **ret_address,
+                            why_t *why) {
+    *ret_address = args->address;
+    if (args->address || !streq(or_empty(args->replaced), args->vars.node)) return ERR_OK;
+    const machine_entry_t *other = other_masters_find(arena, &args->vars, NULL, true);
+    if (!other)
+        return why_set(
+            why, ERR_UNAVAILABLE,
+            "%s is this machine, and it finds no other master that serves. Type the "
+            "command on another master. The only master needs `sudo troupe restore FILE`",
+            args->replaced);
+    *ret_address = other->address;
+    return ERR_OK;
+}
+
 // ---- verbs --------------------------------------------------------------------------------------
 static err_t create(client_t **client, arena_t *arena, const token_args_t *args, why_t *why) {
     join_token_t token;
     int64_t ttl_ms = 0;
-    const char *line;
+    const char *line, *address = NULL;
     err_t err = read_ttl(args->ttl, &ttl_ms, why);
+    if (!err) err = choose_address(arena, args, &address, why);
     if (!err) err = join_token_new(&token, why);
     if (!err) err = machine_ports_check_join(arena, &args->vars, why);
     if (!err) err = machine_ports_open(client, arena, &args->vars, why);
@@ -53,11 +71,10 @@ static err_t create(client_t **client, arena_t *arena, const token_args_t *args,
     if (ttl_ms) token.ends_wall_ms = clock_wall_ms() + ttl_ms;
     token.is_for_workers = args->worker_only;
     const replace_line_t replaced = {.name = args->replaced,
-                                     .address = args->address,
+                                     .address = address,
                                      .ends_wall_ms = token.ends_wall_ms};
-    err = args->replaced
-              ? replace_line_create(*client, arena, &args->vars, replaced, &line, why)
-              : token_create(*client, arena, &args->vars, args->address, &token, &line, why);
+    err = args->replaced ? replace_line_create(*client, arena, &args->vars, replaced, &line, why)
+                         : token_create(*client, arena, &args->vars, address, &token, &line, why);
     if (!err) printf("%s\n", line);
     return err;
 }

@@ -75,8 +75,8 @@ check_text "the first master is replaced" 'default/on-m1: restored on m1' "$(joi
 check "it votes again" has_voters 3
 check "and serves the pod's data" until_true 60 eval 'CTL_HOST=b has_word on-m1 m1'
 
-down m3; rm -r "$WORK"/m3/data/{store,pki}
-check "a master that has lost its store and its keys is cured" join_with m3 "$(line_for m3)"
+line=$(CTL_HOST=m3 line_for m3); down m3; rm -r "$WORK"/m3/data/{store,pki}
+check "a master that has lost its store and its keys is cured by its own line" join_with m3 "$line"
 check "it votes again" has_voters 3
 check "and has the set-up of backups" until_true 30 eval 't m3 backup --list | grep good'
 
