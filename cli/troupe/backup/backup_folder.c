@@ -23,6 +23,12 @@ const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool 
     return arena_printf(arena, "troupe-%s-%s.backup%s", node, stamp, is_encrypted ? ".age" : "");
 }
 
+bool backup_is_listed_name(const char *name) {
+    const char *dash = strrchr(name, '-');
+    const char *end = dash ? strptime(dash + 1, STAMP, &(struct tm){0}) : NULL;
+    return end && !*end && !strchr(name, '/');
+}
+
 // Returns -1 if the name is not that of a backup of this node.
 static int64_t time_of(arena_t *arena, const char *name, const char *node) {
     const char *prefix = arena_printf(arena, "troupe-%s-", node);

@@ -30,6 +30,8 @@ typedef struct {
 } backup_list_t;
 
 const char *backup_name(arena_t *arena, const char *node, int64_t wall_ms, bool is_encrypted);
+// Returns true for the form NODE-YYYYMMDDThhmmssZ, which `troupe backup --list` prints.
+bool backup_is_listed_name(const char *name);
 // Returns the node's backups, the newest first. Those with a time in the future come last, because
 // they were made before the clock was set back.
 backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int64_t now_wall_ms);

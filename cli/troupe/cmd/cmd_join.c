@@ -87,7 +87,7 @@ static err_t check_args(const join_args_t *a, const char *master, why_t *why) {
         return why_set(why, ERR_USAGE,
                        "--token \"%s\": want 6 and 16 small letters or digits, with a dot between",
                        a->token);
-    return ERR_OK;
+    return replacement_check_choice(a->backup, a->before, why);
 }
 
 // A machine that is replaced may have lost its configuration.

@@ -2,6 +2,7 @@
 #include "actors/machines/mark_file.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/rebuild_wait.h"
+#include "cli/troupe/backup/backup_folder.h"
 #include "cli/troupe/boot/twin_mark.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/setup/former_keys.h"
@@ -14,6 +15,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 #include "runtime/format/json_writer.h"
+#include "runtime/format/rfc3339.h"
 #include "runtime/link/link.h"
 #include "runtime/retry/wait.h"
 #include "store/folder_link.h"
@@ -71,6 +73,16 @@ err_t replacement_check_name(const topology_vars_t *vars, why_t *why) {
         "this machine is %s, and the line is for %s. `sudo troupe token create --replace "
         "%s` prints its own. To make it %s instead, type `sudo troupe reset` first",
         own, vars->node, own, vars->node);
+}
+
+err_t replacement_check_choice(const char *backup, const char *before, why_t *why) {
+    int64_t seconds;
+    int32_t nanos;
+    if (backup && !backup_is_listed_name(backup))
+        return why_set(why, ERR_USAGE, "--backup: want a name of `troupe backup --list`");
+    if (before && rfc3339_parse(before, strlen(before), &seconds, &nanos))
+        return why_set(why, ERR_USAGE, "--before: want a time such as 2026-12-24T18:00:00Z");
+    return ERR_OK;
 }
 
 err_t replacement_check_settings(const char *topology, const topology_vars_t *vars, why_t *why) {
@@ -208,12 +220,13 @@ static err_t fetch_volumes(const replacement_t *r, why_t *why) {
     map_done(&f.shown);
     if (!err) return ERR_OK;
     const why_t cause = *why;
-    return why_set(
-        why, err,
-        "not all of its volumes are back: %.400s. Remove the cause, and type on a master: "
-        "sudo troupe restore --volumes%s%s%s%s",
-        cause.text, r->backup ? " --backup " : "", or_empty(r->backup),
-        r->before ? " --before " : "", or_empty(r->before));
+    // The advice does not repeat --backup or --before, since they may be the cause.
+    return why_set(why, err,
+                   "not all of its volumes are back: %.400s. Remove the cause, and type on a "
+                   "master: sudo troupe restore --volumes\nThat takes the newest copies, unless "
+                   "you add --backup with a name of `sudo troupe backup --list`. A claim without "
+                   "any copy can only start empty; `sudo troupe status` has that line",
+                   cause.text);
 }
 
 err_t replacement_finish(const replacement_t *r, why_t *why) {

@@ -15,13 +15,14 @@ line_for() { t "$CTL_HOST" token create --replace "$1" | replace_line "$1"; } # 
 has_voters() { [ "$(t "$CTL_HOST" member list | grep -cw voter)" = "$1" ]; }
 word_of() { ctl exec "$1" -- cat /d/word; } # POD
 has_word() { [ "$(word_of "$1")" = "$2" ]; }
-keeper() { # NODE: a pod without a controller, and its claim
-    await 30 apply_text "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: on-$1},
+keeper() { # NODE [NAME]: a pod without a controller, and its claim
+    local name=${2:-on-$1}
+    await 30 apply_text "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: $name},
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}"
-    await 30 apply_text "{apiVersion: v1, kind: Pod, metadata: {name: on-$1}, spec: {nodeSelector: {kubernetes.io/hostname: $1},
-        tolerations: [{operator: Exists}], volumes: [{name: d, persistentVolumeClaim: {claimName: on-$1}}],
+    await 30 apply_text "{apiVersion: v1, kind: Pod, metadata: {name: $name}, spec: {nodeSelector: {kubernetes.io/hostname: $1},
+        tolerations: [{operator: Exists}], volumes: [{name: d, persistentVolumeClaim: {claimName: $name}}],
         containers: [{name: c, image: busybox, command: [sleep, '9999'], volumeMounts: [{name: d, mountPath: /d}]}]}}"
-    await 60 ctl exec "on-$1" -- sh -c "echo $1 > /d/word"
+    await 60 ctl exec "$name" -- sh -c "echo $1 > /d/word"
 }
 
 for h in m1 m2 m3 w1; do machine $h; HOST_OF[$h]=$h; done
@@ -44,6 +45,9 @@ check_text "it is for no other name" 'is not the last one for the worker m2' "$(
 check_text "nor for another role" 'is not the last one for the master w1' "$(join_with a "$line" --master)"
 check_text "and lets no further machine in" 'token is for' "$(join_with a "${line% --replace*}")"
 check_text "nor on a machine with the data of another" 'this machine is m3, and the line is for w1' "$(join_with m3 "$line")"
+check_text "a wrong time is refused before anything else" 'before: want a time' "$(join_with a "$line" --before yesterday)"
+check_text "so is a wrong name of a backup" 'backup: want a name' "$(join_with a "$line" --backup latest)"
+check_text "a master's own line names another master" "^(${IP_OF[m2]}|${IP_OF[m3]}):6443 " "$(line_for m1)"
 echo 'volumeTrashPeriod: 2000h' > "$WORK/w1/config/config.yaml"; down w1; t w1 up -d > /dev/null; rm "$WORK/w1/config/config.yaml"
 check_text "it does not go on without a protecting setting" 'config.yaml had the option' "$(join_with w1 "$line")"
 echo '{}' > "$WORK/w1/config/config.yaml"; await 30 has_word on-w1 w1
@@ -79,6 +83,14 @@ line=$(CTL_HOST=m3 line_for m3); down m3; rm -r "$WORK"/m3/data/{store,pki}
 check "a master that has lost its store and its keys is cured by its own line" join_with m3 "$line"
 check "it votes again" has_voters 3
 check "and has the set-up of backups" until_true 30 eval 't m3 backup --list | grep good'
+
+keeper w1 late; folder=$WORK/a/data/volumes/$(ctl get pvc late -o 'jsonpath={.spec.volumeName}')
+ctl delete pod late --grace-period=1 > /dev/null; down a; rm -r "$folder"
+said=$(join_with a "$(line_for w1)" --backup "$FIRST" | tr '\n' ' ')
+check_text "a claim that is newer than the backup gets its ways out" 'late: FAILED.*restore --volumes.*newest copies.*start empty' "$said"
+check "and the advice does not repeat that backup" prints_no_line "[-]-backup $FIRST" echo "$said"
+check "status has the line for an empty start" until_true 120 eval 't m2 status | grep "accept loss $folder"'
+ctl delete pvc late > /dev/null
 
 line=$(line_for m3); down b
 check_text "a master that the majority needs is refused" 'must serve without this machine' "$(join_with m3 "$line")"
