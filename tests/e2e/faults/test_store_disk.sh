@@ -90,7 +90,8 @@ check_text "a restore never overwrites" 'is there already' "$(store kill snapsho
 check_text "the folder of another member is refused" 'another member' "$("$BIN/troupe" store recover "$WORK/kill/data" --node m7 --yes 2>&1)"
 mkdir -p "$WORK/restored"
 check_text "a snapshot becomes a new cluster" 'revision 1[0-9]{15}' "$(store restored snapshot restore "$WORK/a.snap" 2>&1)"
-check "a damaged file sets no store aside" fails store restored snapshot restore "$WORK/troupe" --set-aside
+echo garbage > "$WORK/damaged.snap"
+check_text "a damaged file sets no store aside" "^troupe snapshot: .*damaged.snap" "$(store restored snapshot restore "$WORK/damaged.snap" --set-aside 2>&1)"
 check "and leaves it in place" test -e "$WORK/restored/data/store/log"
 check "a sound one does" store restored snapshot restore "$WORK/a.snap" --set-aside
 check "and the former store is kept" ls "$WORK"/restored/data/store.before-*/log
