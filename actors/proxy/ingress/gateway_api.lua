@@ -131,14 +131,34 @@ local function later(r, verb, name, value)
   r.changes[#r.changes + 1] = {verb, name, value}
 end
 
+-- HAProxy does not report a change for which its buffer has no room, so each one is read back.
+-- `side` is "req" or "res".
+local function change_header(txn, side, verb, name, value)
+  local count = txn.f[side .. '_fhdr_cnt']
+  local wanted = verb == 'add' and count(txn.f, name) + 1 or verb == 'set' and 1 or 0
+  if verb ~= 'add' then txn.http[side .. '_del_header'](txn.http, name) end
+  if verb ~= 'remove' then txn.http[side .. '_add_header'](txn.http, name, value) end
+  assert(count(txn.f, name) == wanted, 'no room for a header')
+end
+
+local function set_path(txn, path)
+  local query = txn.f:query()
+  txn.http:req_set_path(path)
+  assert(txn.f:path() == path and txn.f:query() == query, 'no room for the path')
+end
+
 local actions = {}
-function actions.set(r, name, value) r.txn.http:req_set_header(name, value) end
-function actions.add(r, name, value) r.txn.http:req_add_header(name, value) end
-function actions.remove(r, name) r.txn.http:req_del_header(name) end
+function actions.set(r, name, value)
+  change_header(r.txn, 'req', 'set', name, value)
+  local authority = name:lower() == 'host' and r.txn.f:url():match('^[^/]+://([^/?]*)')
+  assert(not authority or authority == value, 'no room for the host')
+end
+function actions.add(r, name, value) change_header(r.txn, 'req', 'add', name, value) end
+function actions.remove(r, name) change_header(r.txn, 'req', 'remove', name) end
 function actions.response_set(r, name, value) later(r, 'set', name, value) end
 function actions.response_add(r, name, value) later(r, 'add', name, value) end
 function actions.response_remove(r, name) later(r, 'remove', name) end
-function actions.timeout(r, ms) r.txn:set_var('req.timeout', tonumber(ms)) end
+function actions.timeout(r, ms) assert(r.txn:set_var('req.timeout', tonumber(ms))) end
 function actions.grpc(r) r.failure = 503 end
 function actions.fail() end
 function actions.pick(r, total) r.roll = math.random(tonumber(total)) end
@@ -255,32 +275,35 @@ local function answer(r, status)
   r.txn:done(reply)
 end
 
--- It sets the backend last, so a request goes nowhere after an error.
-core.register_action('request', {'http-req'}, function(txn)
+-- Returns without a backend if no rule matches.
+local function route(txn)
   local address, port, socket = txn:get_var('req.place'):match('^(.*):(%d+)|(.*)')
   local host = txn:get_var('req.host') or ''
-  if #host > 253 then return end
+  if #host > 253 then return txn:done(txn:reply({status = 400})) end
   local hosts = hosts_of(host)
   local id, mode = find_listener(find_site(address, port), hosts, false)
   if mode ~= 'http' and mode ~= 'https' then return end
   local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}
   if #socket == #id and socket ~= id then return answer(r, 421) end
-  txn:set_var('req.has_failed', 1)
-  if not find_rule(r, id, hosts) then return txn:unset_var('req.has_failed') end
+  if not find_rule(r, id, hosts) then return end
   if r.is_preflight or r.status then return answer(r, r.is_preflight and 204 or r.status) end
   if not r.backend or r.backend == '' then return answer(r, r.failure or 500) end
-  if r.new_path then txn.http:req_set_path(r.new_path) end
+  if r.new_path then set_path(txn, r.new_path) end
   if r.changes then
     txn:set_priv(r.changes)
-    txn:set_var('txn.has_changes', 1)
+    assert(txn:set_var('txn.has_changes', 1))
   end
-  txn:unset_var('req.has_failed')
-  txn:set_var('req.route', r.backend)
+  assert(txn:set_var('req.route', r.backend))
+end
+
+-- HAProxy goes on after an error in an action. So these two unset a variable as their last step, and
+-- the configuration refuses the message while that is set.
+core.register_action('request', {'http-req'}, function(txn)
+  route(txn)
+  txn:unset_var('req.is_pending')
 end)
 
 core.register_action('response', {'http-res'}, function(txn)
-  for _, change in ipairs(txn:get_priv()) do
-    if change[1] ~= 'add' then txn.http:res_del_header(change[2]) end
-    if change[1] ~= 'remove' then txn.http:res_add_header(change[2], change[3]) end
-  end
+  for _, change in ipairs(txn:get_priv()) do change_header(txn, 'res', table.unpack(change)) end
+  txn:unset_var('txn.has_changes')
 end)

@@ -369,7 +369,8 @@ static void add_gateway_sockets(text_t *out, const haproxy_host_t *host,
                   " !{ req.hdr(x-troupe-port-80) -m found }\n"
                   "  http-request set-var(req.place) req.fhdr(x-troupe-place) if passed_on\n"
                   "  http-request del-header X-Troupe-Place\n"
-                  "  http-response lua.response if { var(txn.has_changes) -m found }\n");
+                  "  http-response lua.response if { var(txn.has_changes) -m found }\n"
+                  "  http-response deny if { var(txn.has_changes) -m found }\n");
 }
 
 // ---- the frontend of HTTP -----------------------------------------------------------------------
@@ -417,8 +418,9 @@ static void add_shares(text_t *out) {
 
 static void add_gateway_lookup(text_t *out, const char *condition) {
     text_addf(out,
-              "  http-request lua.request if !routed%s\n"
-              "  http-request deny deny_status 500 if { var(req.has_failed) -m found }\n",
+              "  http-request set-var(req.is_pending) int(1) if !routed%s\n"
+              "  http-request lua.request if { var(req.is_pending) -m found }\n"
+              "  http-request deny deny_status 500 if { var(req.is_pending) -m found }\n",
               condition);
 }
 

@@ -114,6 +114,18 @@ check_same "users' text stays text" "8001 /%25%5Bsrc%5D%20x/d%2Fe?q|=a%2Cb+c a=$
 long=$(printf '%04000d' 0)
 route long "{$(to 8001), filters: [{type: ResponseHeaderModifier, responseHeaderModifier: {add: [{name: a, value: '$long'}, {name: b, value: '1$long'}]}}]}"
 soon "a long rule arrives whole" "^b: 1$long.$" fetch -i http://long/
+# With this padding, HAProxy's buffer has no room for 4,000 more bytes.
+padded() { fetch -H "x-pad: $(printf '%031000d' 0)" -o /dev/null "$@"; }
+filtered() { echo "{matches: [{path: {value: /$1}}], $(to 8001), filters: [{type: ${2^}, $3: {$4}}]},"; } # PATH TYPE KEY FILTER
+route full "$(filtered set RequestHeaderModifier requestHeaderModifier "set: [{name: b, value: '$long'}]"
+    filtered add RequestHeaderModifier requestHeaderModifier "add: [{name: x-pad, value: '$long'}]"
+    filtered path URLRewrite urlRewrite "path: {type: ReplaceFullPath, replaceFullPath: /$long}"
+    filtered host URLRewrite urlRewrite 'hostname: other'
+    filtered empty RequestHeaderModifier requestHeaderModifier "set: [{name: X-A, value: ''}], remove: [Accept]"
+    filtered response ResponseHeaderModifier responseHeaderModifier "add: [{name: a, value: '$(printf '%036000d' 0)'}]")"
+soon "a response without room for its header fails" ' 502$' fetch http://full/response
+for path in set add path host empty; do check "the filter for /$path works" is ' 200$' fetch "https://full/$path?q"; done
+for path in set add path; do check "a request without room for /$path fails" is ' 500$' padded http://full/$path; done
 route guarded "{matches: [{path: {value: /admin}}], $(to 8001), filters: [{type: ExtensionRef, extensionRef: {name: password}}]}, {$(to 8001)}"
 soon "a rule with an unknown filter fails" ' 500$' fetch http://guarded/admin/x
 check "the other rule serves" is ' 200$' fetch http://guarded/
