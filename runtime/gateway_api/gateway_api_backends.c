@@ -3,6 +3,8 @@
 #include "runtime/gateway_api/gateway_api_inner.h"
 
 enum { ANCESTORS_MAX = 16 };
+// For one policy. HAProxy adds them to each server, in a time that grows with their square.
+enum { AUTHORITIES_MAX = 200 };
 
 // The authorities of all policies are in one ConfigMap.
 static const share_limit_t authority_limit = {.what = "bytes of certificate authorities",
@@ -91,6 +93,14 @@ static void admit_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy)
     text_t pem = {.arena = p->arena};
     const char *host = node_get_str(node_get(policy->spec, "validation"), "hostname");
     read_authorities(p, policy, &pem);
+    for (const char *at = text_str(&pem); (at = strstr(at, "-----BEGIN")); at++)
+        policy->certificates_len++;
+    if (policy->certificates_len > AUTHORITIES_MAX) {
+        gateway_api_fail(p, &policy->result.refusal, "Invalid",
+                         "caCertificateRefs has %zu certificates; at most %d are allowed",
+                         policy->certificates_len, AUTHORITIES_MAX);
+        return;
+    }
     policy->pem = pem.at;
     policy->id = gateway_api_hash(p->arena, arena_printf(&p->scratch, "%s %s", host, pem.at));
 }
@@ -221,6 +231,7 @@ const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
     if (policy) {
         if (!is_stream) backend.protocol = INGRESS_PROTOCOL_TLS;
         backend.authority = policy->pem;
+        backend.authority_len = policy->certificates_len;
         backend.server_name = node_get_str(node_get(policy->spec, "validation"), "hostname");
         suffix = is_stream ? arena_printf(&p->scratch, "%s_%s", suffix, policy->id) : policy->id;
     }

@@ -3,7 +3,7 @@
 #include "runtime/gateway_api/gateway_api_inner.h"
 
 enum { HTTP_PORT = 80, HTTPS_PORT = 443 };
-enum { CERTIFICATES_MAX = 16 }; // for each listener; HAProxy reads 64 words in a line
+enum { CERTIFICATES_MAX = 16 }; // for each listener
 
 const gateway_api_mode_info_t gateway_api_modes[] = {
     [GATEWAY_API_MODE_NONE] = {"", "", 0},

@@ -115,6 +115,7 @@ typedef struct {
     const node_t *spec;
     const char *pem; // NULL: not usable
     const char *id;  // a hash of that and the hostname
+    size_t certificates_len;
 } gateway_api_policy_t;
 
 typedef struct {

@@ -1,5 +1,7 @@
 #include "actors/proxy/ingress/haproxy_config.h"
 #include "actors/proxy/ingress/haproxy_table.h"
+#include "runtime/api/check.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
@@ -152,6 +154,46 @@ static const char *render_certificates(arena_t *arena, const haproxy_host_t *hos
     text_t lines = {.arena = arena};
     for (size_t i = 0; i < len; i++) text_addf(&lines, "\n%s", all[i]->text.at);
     return arena_printf(arena, "%s !*%s\n", first, text_str(&lines));
+}
+
+// Without a filter, HAProxy would index all names of a certificate for each listener. The names
+// only choose among the certificates of one listener, and the first certificate is the default.
+static haproxy_hashed_file_t listener_certificates(arena_t *arena, const haproxy_host_t *host,
+                                                   const gateway_api_listener_t *l) {
+    text_t list = {.arena = arena};
+    for (size_t i = 0; i < l->secrets_len; i++) {
+        const char *key = l->secret_keys[i];
+        char *rest =
+            arena_strdup(arena, l->secrets_len > 1 ? host->certificate_names(host->arg, key) : "");
+        text_add(&list, certificate_file(arena, host, key));
+        const size_t start = list.len;
+        for (size_t k = 0; rest && k < NAMES_PER_LINE; k++) {
+            const char *name = strsep(&rest, " ");
+            if (rule_holds(rule_dns_subdomain, name + (has_prefix(name, "*.") ? 2 : 0)))
+                text_addf(&list, " %s", name);
+        }
+        text_add(&list, list.len == start ? " !*\n" : "\n");
+    }
+    return (haproxy_hashed_file_t){.name = csi_hash(arena, text_str(&list)),
+                                   .text = text_str(&list)};
+}
+
+static void add_hashed(arena_t *arena, haproxy_files_t *files, haproxy_hashed_file_t file) {
+    file.next = files->hashed;
+    files->hashed = arena_dup(arena, &file, sizeof file);
+}
+
+static void add_hashed_files(arena_t *arena, const haproxy_host_t *host, const ingress_plan_t *plan,
+                             haproxy_files_t *files) {
+    for (size_t i = 0; i < plan->gateways->listeners.len; i++)
+        if (gateway_api_has_certificates(plan->gateways->listeners.at[i]))
+            add_hashed(arena, files,
+                       listener_certificates(arena, host, plan->gateways->listeners.at[i]));
+    for (size_t i = 0; i < plan->backends.len; i++)
+        if (plan->backends.at[i].authority)
+            add_hashed(arena, files,
+                       (haproxy_hashed_file_t){.name = plan->backends.at[i].authority_id,
+                                               .text = plan->backends.at[i].authority});
 }
 
 // ---- the configuration --------------------------------------------------------------------------
@@ -310,9 +352,8 @@ static void add_terminators(text_t *out, const haproxy_host_t *host, const ingre
         const gateway_api_listener_t *l = plan->gateways->listeners.at[i];
         if (l->mode != mode || !gateway_api_has_certificates(l)) continue;
         add_socket(out, host, l->id);
-        text_addf(out, " name %s accept-proxy ssl", l->id);
-        for (size_t k = 0; k < l->secrets_len; k++)
-            text_addf(out, " crt %s", certificate_file(out->arena, host, l->secret_keys[k]));
+        text_addf(out, " name %s accept-proxy ssl crt-list %s/" HAPROXY_HASHED "/%s", l->id,
+                  host->folder, listener_certificates(out->arena, host, l).name);
         text_add(out, mode == GATEWAY_API_MODE_HTTPS ? " alpn h2,http/1.1\n" : "\n");
     }
 }
@@ -524,8 +565,10 @@ static size_t count_old_processes(const ingress_plan_t *plan, const haproxy_serv
     enum { OLD_MAX = 8, OLD_MAX_KIB = 512 << 10, BACKEND_KIB = 8, SERVER_KIB = 4, SECRET_KIB = 40 };
     size_t kib =
         1 + plan->routes.len + plan->backends.len * BACKEND_KIB + servers->len * SERVER_KIB;
-    if (plan->gateways)
-        kib += plan->gateways->rows.len + plan->gateways->listeners.len * SECRET_KIB;
+    for (size_t i = 0; i < servers->len; i++) kib += servers->at[i].tls_cost * SERVER_KIB;
+    if (plan->gateways) kib += plan->gateways->rows.len;
+    for (size_t i = 0; plan->gateways && i < plan->gateways->listeners.len; i++)
+        kib += plan->gateways->listeners.at[i]->secrets_len * SECRET_KIB;
     for (size_t i = 0; i < plan->certificates.len; i++)
         if (!i ||
             !streq(plan->certificates.at[i].secret_key, plan->certificates.at[i - 1].secret_key))
@@ -544,7 +587,7 @@ void haproxy_config_place_authorities(arena_t *arena, const char *folder, const 
         ingress_upstream_t *backend = &plan->backends.at[i];
         if (!backend->authority) continue;
         backend->authority_path =
-            arena_printf(arena, "%s/" HAPROXY_AUTHORITIES "/%s", folder, backend->authority_id);
+            arena_printf(arena, "%s/" HAPROXY_HASHED "/%s", folder, backend->authority_id);
         if (map_get(refused, backend->authority_id)) backend->port = NULL;
     }
 }
@@ -558,6 +601,7 @@ haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host
     text_t start = {.arena = arena}, empty = {.arena = arena}, filled = {.arena = arena};
     add_global(&start, host);
     if (plan->gateways) {
+        add_hashed_files(arena, host, plan, &files);
         files.table = haproxy_table_render(arena, plan);
         files.script =
             haproxy_table_script(arena, arena_printf(arena, "%s/" HAPROXY_TABLE, host->folder));

@@ -3,6 +3,7 @@
 // Paths are written in hexadecimal, and only into the map. Hosts and the names of backends are DNS
 // names. The table of the Gateways has encoded text. No other text of a user is in these files.
 #pragma once
+#include "actors/proxy/ingress/certificate_names.h"
 #include "actors/proxy/ingress/haproxy_servers.h"
 #include "runtime/api/helpers/network_settings.h"
 
@@ -15,7 +16,7 @@
 #define HAPROXY_SELF_SIGNED      "self-signed.pem"
 #define HAPROXY_TABLE            "gateways.map"
 #define HAPROXY_SCRIPT           "gateways.lua"
-#define HAPROXY_AUTHORITIES      "authorities" // a folder with a file for each id
+#define HAPROXY_HASHED           "hashed" // a folder of files that are named by a hash of their text
 #define HAPROXY_SOCKET           "admin.sock"
 #define HAPROXY_ROOT             "root"     // the folder that HAProxy sees as /
 #define HAPROXY_LOG_SOCKET       "log.sock" // in HAPROXY_ROOT
@@ -32,8 +33,14 @@ typedef struct {
     bool lacks_account; // the machine has no user and group "haproxy"
     const char *bundle; // the single file's folder, so that an upgrade reloads; NULL: none
     ingress_settings_t settings;
-    imap_t closed_ports; // with Gateways: those that HAProxy cannot have
+    imap_t closed_ports;                     // with Gateways: those that HAProxy cannot have
+    certificate_names_fn *certificate_names; // with Gateways; it gets `arg`, too
 } haproxy_host_t;
+
+typedef struct haproxy_hashed_file {
+    const char *name, *text;
+    const struct haproxy_hashed_file *next;
+} haproxy_hashed_file_t;
 
 typedef struct {
     const char *config, *routes, *certificate_list;
@@ -41,7 +48,8 @@ typedef struct {
     // A hash of all but the servers and the table, which HAProxy reports. Only a reload changes
     // it.
     const char *version;
-    size_t old_processes_max; // after a reload; fewer with a large configuration
+    size_t old_processes_max;            // after a reload; fewer with a large configuration
+    const haproxy_hashed_file_t *hashed; // authorities, and the certificate lists of listeners
 } haproxy_files_t;
 
 // Sets the paths of the backends' authorities. A backend whose id is in `refused` gets no traffic.

@@ -251,30 +251,27 @@ static void remove_unused(const char *folder, const char *inner, const char *con
     if (dir) closedir(dir);
 }
 
-static err_t write_gateway_files(const char *folder, const ingress_plan_t *plan,
-                                 const haproxy_files_t *files, why_t *why) {
-    char *authorities CLEANUP(free_charp) = str_printf("%s/" HAPROXY_AUTHORITIES, folder);
+static err_t write_gateway_files(const char *folder, const haproxy_files_t *files, why_t *why) {
+    char *hashed CLEANUP(free_charp) = str_printf("%s/" HAPROXY_HASHED, folder);
     remove_unused(folder, HAPROXY_ROOT, files->config);
-    remove_unused(folder, HAPROXY_AUTHORITIES, files->config);
-    err_t err = fs_make_dirs(authorities, 0700, why);
-    for (size_t i = 0; !err && i < plan->backends.len; i++) {
-        const ingress_upstream_t *backend = &plan->backends.at[i];
-        if (backend->authority)
-            err = write_file(authorities, backend->authority_id, backend->authority, why);
+    remove_unused(folder, HAPROXY_HASHED, files->config);
+    err_t err = fs_make_dirs(hashed, 0700, why);
+    for (const haproxy_hashed_file_t *file = files->hashed; !err && file; file = file->next) {
+        char *path CLEANUP(free_charp) = str_printf("%s/%s", hashed, file->name);
+        if (access(path, F_OK) != 0) err = write_file(hashed, file->name, file->text, why);
     }
     if (!err) err = write_file(folder, HAPROXY_SCRIPT, files->script, why);
     return err ? err : write_file(folder, HAPROXY_TABLE, files->table, why);
 }
 
-err_t haproxy_process_write_files(const char *folder, const ingress_plan_t *plan,
-                                  const haproxy_files_t *files, why_t *why) {
+err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files, why_t *why) {
     char *self_signed CLEANUP(free_charp) = str_printf("%s/" HAPROXY_SELF_SIGNED, folder);
     text_t pem CLEANUP(text_done) = TEXT_HEAP;
     err_t err = haproxy_process_make_folder(folder, why);
     if (!err && access(self_signed, F_OK) != 0)
         err = server_pair_self_signed("Troupe ingress default certificate", &pem, why);
     if (!err && pem.len) err = write_file(folder, HAPROXY_SELF_SIGNED, pem.at, why);
-    if (!err && files->table) err = write_gateway_files(folder, plan, files, why);
+    if (!err && files->table) err = write_gateway_files(folder, files, why);
     if (!err) err = write_file(folder, HAPROXY_ROUTES, files->routes, why);
     if (!err) err = write_file(folder, HAPROXY_CERTIFICATE_LIST, files->certificate_list, why);
     return err ? err : write_file(folder, HAPROXY_CONFIG, files->config, why);

@@ -41,8 +41,8 @@ void haproxy_process_unmark_ports(const char *folder);
 const char *haproxy_process_noted_ports(arena_t *arena, const char *folder);
 bool haproxy_process_note_ports(arena_t *arena, const char *folder, const char *text); // true: new
 err_t haproxy_process_make_folder(const char *folder, why_t *why) MUST_USE;
-err_t haproxy_process_write_files(const char *folder, const ingress_plan_t *plan,
-                                  const haproxy_files_t *files, why_t *why) MUST_USE;
+err_t haproxy_process_write_files(const char *folder, const haproxy_files_t *files,
+                                  why_t *why) MUST_USE;
 // Writes a configuration with these `bind` lines, and returns the command that only checks it.
 // HAProxy reports up to 50 wrong lines. Returns NULL if the file cannot be written.
 const char *const *haproxy_process_prepare_trial(arena_t *arena, const char *folder,

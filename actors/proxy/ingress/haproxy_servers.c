@@ -29,6 +29,14 @@ static haproxy_protocol_t protocol_of(const ingress_upstream_t *backend, int pod
     return (haproxy_protocol_t){"", ""};
 }
 
+// HAProxy makes a TLS context for each server with TLS, and adds all authorities to it. Returns
+// the time and memory for that, in servers without TLS.
+static size_t tls_cost_of(const ingress_upstream_t *backend, int pod_port) {
+    enum { CONTEXT_COST = 4, AUTHORITIES_PER_COST = 8 };
+    if (!streq(protocol_of(backend, pod_port).suffix, "-tls")) return 0;
+    return CONTEXT_COST + backend->authority_len / AUTHORITIES_PER_COST;
+}
+
 // A service with a selector has each pod in the slices of both families.
 static bool is_used(const ingress_upstream_t *backend, const Discovery__EndpointSlice *slice) {
     const Core__ServiceSpec *spec = backend->service->spec;
@@ -69,7 +77,8 @@ static void add_slice(arena_t *arena, haproxy_servers_t *servers, const ingress_
         vec_push(servers, ((haproxy_server_t){
                               backend->name, arena_printf(arena, "%s%s", address, protocol.suffix),
                               arena_printf(arena, "%s%s pool-max-conn -1 pool-purge-delay 5s",
-                                           address, protocol.arguments)}));
+                                           address, protocol.arguments),
+                              tls_cost_of(backend, port)}));
     }
 }
 
@@ -110,10 +119,9 @@ void haproxy_servers_add(arena_t *arena, haproxy_servers_t *servers,
     if (haproxy_servers_have_affinity(backend)) add_ids(arena, servers->at + first, len - first);
 }
 
-// Endpoints that are not ready count, too. HAProxy makes a TLS context for each server with TLS.
+// Endpoints that are not ready count, too.
 static share_item_t costs_of(const ingress_upstream_t *backend, haproxy_slices_t slices) {
-    enum { TLS_SERVERS = 5 };
-    size_t each = streq(protocol_of(backend, HTTPS_PORT).suffix, "-tls") ? TLS_SERVERS : 1;
+    size_t each = 1 + tls_cost_of(backend, HTTPS_PORT);
     share_item_t item = shares_item_of_service(object_meta_read(&backend->service->base));
     for (size_t i = 0; i < slices.len; i++)
         if (is_used(backend, slices.at[i])) item.costs[0] += each * slices.at[i]->n_endpoints;

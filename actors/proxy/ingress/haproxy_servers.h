@@ -11,6 +11,7 @@ typedef struct {
     const char *backend; // the pointer that the plan has
     const char *name;    // differs whenever the address or the protocol differs
     const char *arguments;
+    size_t tls_cost; // in servers without TLS
 } haproxy_server_t;
 typedef VEC(haproxy_server_t) haproxy_servers_t;
 

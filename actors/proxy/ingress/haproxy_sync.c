@@ -95,7 +95,7 @@ static void start_process(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t
     if (!running && !files->table && // with Gateways, the files have only usable ports
         haproxy_process_check_ports(s->folder, s->own_ports, &s->ports, now_ms, &s->problem))
         return fail(s, me, "PortTaken");
-    if (haproxy_process_write_files(s->folder, wanted->plan, files, &s->problem))
+    if (haproxy_process_write_files(s->folder, files, &s->problem))
         return fail(s, me, "HAProxyFailed");
     size_t old = limit_old_processes(s, files->old_processes_max);
     s->reload_allowed_ms = now_ms + RELOAD_PAUSE_MS + (int64_t)old * OLD_PROCESS_PAUSE_MS;

@@ -506,6 +506,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                                   .threads = count_threads(),
                                   .has_ipv6 = haproxy_process_has_ipv6(),
                                   .certificate_id = certificate_id,
+                                  .certificate_names = certificate_names,
                                   .arg = self,
                                   .lacks_account = haproxy_process_find_uid() == HAPROXY_OWN_ID,
                                   .bundle = bundle_folder()};

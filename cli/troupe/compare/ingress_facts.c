@@ -116,7 +116,10 @@ static void want_plan(const node_wanted_t *w, const ingress_plan_t *plan, ingres
     haproxy_servers_t servers = haproxy_servers_of(arena, plan, find_slices, found, NULL);
     for (size_t i = 0; i < servers.len; i++)
         add_server(servers.at[i].backend, servers.at[i].name, w->wanted);
-    const haproxy_host_t host = {.folder = "", .certificate_id = certificate_id, .arg = found};
+    const haproxy_host_t host = {.folder = "",
+                                 .certificate_id = certificate_id,
+                                 .certificate_names = certificate_names,
+                                 .arg = found};
     haproxy_files_t files = haproxy_config_render(arena, &host, plan, &servers);
     ingress_facts_read_routes(files.routes, w->wanted);
     ingress_facts_read_table(or_empty(files.table), w->wanted);

@@ -47,6 +47,7 @@ typedef struct {
     // With a BackendTLSPolicy: the certificates to trust, a hash for their file, the pods' name.
     const char *authority, *authority_id, *server_name;
     const char *authority_path; // the node sets it
+    size_t authority_len;       // certificates
 } ingress_upstream_t;
 
 typedef struct {

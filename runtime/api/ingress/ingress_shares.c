@@ -1,7 +1,6 @@
 #include "runtime/api/ingress/ingress_shares.h"
 #include "runtime/api/ingress/ingress_annotations.h"
 #include "runtime/api/kinds.h"
-#include "runtime/base/hash.h"
 
 // HAProxy needs 8 KiB for a backend.
 const share_limit_t ingress_limits[INGRESS_COSTS] = {
@@ -24,19 +23,20 @@ static void add_entries(share_item_t *item, uint64_t len, uint64_t bytes) {
     item->costs[INGRESS_COST_BYTES] += bytes;
 }
 
-static void note_backend(imap_t *backends, const Networking__IngressBackend *backend) {
+// The key is no hash: a tenant could choose names with the same one, and pay for one backend.
+static void note_backend(map_t *backends, const Networking__IngressBackend *backend) {
     const Networking__IngressServiceBackend *to = backend ? backend->service : NULL;
     if (!to || !to->port) return;
-    const char *name = or_empty(to->name), *port = or_empty(to->port->name);
-    uint64_t hash = hash_words_more(hash_words(name, strlen(name)), port, strlen(port));
-    imap_put(backends, hash_words_more(hash, &to->port->number, sizeof to->port->number), backends);
+    char *key CLEANUP(free_charp) =
+        str_printf("%s %s %d", or_empty(to->name), or_empty(to->port->name), to->port->number);
+    map_put(backends, key, backends);
 }
 
 share_item_t ingress_costs_of(const Networking__Ingress *ingress) {
     const Networking__IngressSpec *spec = ingress->spec;
     share_item_t item = shares_item_of(object_meta_read(&ingress->base));
     if (!spec) return item;
-    CLEANUP(imap_done) imap_t backends = {0};
+    CLEANUP(map_done) map_t backends = {0};
     uint64_t rules_len = spec->n_rules ? spec->n_rules : 1, hosts_bytes = 0;
     note_backend(&backends, spec->defaultbackend);
     for (size_t i = 0; i < spec->n_rules; i++) {
@@ -55,7 +55,7 @@ share_item_t ingress_costs_of(const Networking__Ingress *ingress) {
         for (size_t k = 0; k < spec->tls[i]->n_hosts; k++)
             add_entries(&item, 1, strlen(or_empty(spec->tls[i]->hosts[k])));
     }
-    item.costs[INGRESS_COST_BACKENDS] = imap_len(&backends);
+    item.costs[INGRESS_COST_BACKENDS] = map_len(&backends);
     return item;
 }
 

@@ -23,7 +23,7 @@ certificate() { # NAME
         -keyout "$WORK/$1.key" -out "$WORK/$1.crt" 2> /dev/null
     ctl create secret tls "$1" --cert="$WORK/$1.crt" --key="$WORK/$1.key" > /dev/null
 }
-for name in pod listener ingress; do certificate $name; done
+for name in pod listener second ingress; do certificate $name; done
 apply << 'Y'
 apiVersion: v1
 kind: ConfigMap
@@ -56,7 +56,7 @@ put GatewayClass other 'controllerName: example.com/other'
 put Gateway foreign 'gatewayClassName: other, listeners: [{name: http, port: 80, protocol: HTTP}]'
 check "but no HAProxy" is '^0$' on w1 pgrep -cx haproxy
 put Gateway web 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}, {name: more, port: 8080, protocol: HTTP},
-    {name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: listener}]}},
+    {name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: listener}, {name: second}]}},
     {name: tls, port: 443, protocol: TLS, hostname: pod, tls: {mode: Passthrough}}, {name: tcp, port: 9000, protocol: TCP}]'
 route shop "{$(to 8001)}"
 put TLSRoute pod "parentRefs: [{name: web}], hostnames: [pod], rules: [{$(to 8443)}]"
@@ -73,6 +73,7 @@ apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: ol
 soon "an Ingress shares the ports" "^8002 .* for=$NET.1 https:443 200$" fetch https://old/
 soon "and keeps its certificate" CN=ingress subject https://old/
 check "the listener keeps its own" is CN=listener subject https://shop/
+check "and chooses among its certificates by name" is CN=second subject https://second/
 check "the Ingress is not on the other ports" is ' 404$' fetch http://old:8080/
 check "a client cannot choose its port" is ' 404$' fetch -H 'X-Troupe-Place: *:80|' http://old:8080/
 check "loopback has the ports of the web only" is '^000$' on w1 curl -s --noproxy '*' --max-time "$(limit_s 5)" -w '%{http_code}' http://127.0.0.1:9000/

@@ -1,7 +1,8 @@
 // gateway_api_rig - makes the plan of the Gateway API from manifests, for unit tests.
 //
 // The cluster has the Services web and db in each namespace, each with the ports 80 and 81. Each
-// namespace has the label team=NAME. The Secret and the ConfigMap "good" are usable.
+// namespace has the label team=NAME. The Secret and the ConfigMap "good" are usable. The
+// ConfigMap "roots" has 150 certificates.
 #pragma once
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/custom.h"
@@ -54,7 +55,9 @@ static const char *rig_secret_problem(void *arg, const char *key) {
 }
 
 static const char *rig_find_bundle(void *arg, const char *key) {
-    return has_suffix(key, "/good") ? "PEM" : NULL;
+    text_t pem = {.arena = arg};
+    for (int i = 0; has_suffix(key, "/roots") && i < 150; i++) text_add(&pem, "-----BEGIN\n");
+    return has_suffix(key, "/good") ? "PEM" : pem.at;
 }
 
 static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {

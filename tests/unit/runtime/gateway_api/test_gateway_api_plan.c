@@ -221,6 +221,16 @@ Test(gateway_api_plan, a_policy_that_is_not_usable_closes_its_backend)
                 "a|| to,1,d_web_80_http\n");
 }
 
+Test(gateway_api_plan, the_certificates_of_a_policy_are_counted_and_limited)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan = rig_plan(&arena, RULE("") POLICY("p", "", AUTHORITY("roots")));
+    cr_expect_eq(plan.backends.at[0].authority_len, 150);
+    expect_plan(RULE("") POLICY("p", "", AUTHORITY("roots}, {kind: ConfigMap, name: roots")),
+                "p Invalid\na|| to,1,\n");
+}
+
 #define TLS_LISTENER(name, mode)                                                       \
     "{name: " name ", hostname: " name ", port: 443, protocol: TLS, tls: {mode: " mode \
     ", certificateRefs: [{name: good}]}},"

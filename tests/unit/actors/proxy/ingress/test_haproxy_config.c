@@ -86,7 +86,9 @@ Test(haproxy_config, fewer_old_processes_stay_with_a_large_configuration)
     ingress_plan_t plan = {0};
     cr_expect_eq(
         haproxy_config_render(&arena, &host, &plan, &(haproxy_servers_t){0}).old_processes_max, 8);
-    haproxy_servers_t many = {.len = 50000}; // no backend reads them
+    haproxy_servers_t many = {.at = ARENA_ARRAY(&arena, haproxy_server_t, 50000), .len = 50000};
     cr_expect_eq(haproxy_config_render(&arena, &host, &plan, &many).old_processes_max, 2);
+    many.at[0].tls_cost = 50000;
+    cr_expect_eq(haproxy_config_render(&arena, &host, &plan, &many).old_processes_max, 1);
     arena_done(&arena);
 }

@@ -141,6 +141,11 @@ Test(haproxy_servers, the_namespace_beyond_its_share_loses_backends)
     servers = haproxy_servers_of(&arena, &(ingress_plan_t){.backends = {all, BACKENDS}}, same_slice,
                                  &slice, NULL);
     cr_expect_eq(servers.len, haproxy_servers_limit.max / 5);
+    for (int i = 0; i < BACKENDS; i++) all[i].authority_len = 160;
+    vec_done(&servers);
+    servers = haproxy_servers_of(&arena, &(ingress_plan_t){.backends = {all, BACKENDS}}, same_slice,
+                                 &slice, NULL);
+    cr_expect_eq(servers.len, haproxy_servers_limit.max / 25);
     map_done(&losers);
     vec_done(&servers);
     arena_done(&arena);

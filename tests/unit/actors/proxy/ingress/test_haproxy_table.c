@@ -45,6 +45,28 @@ Test(haproxy_table, only_the_usable_ports_of_listeners_are_bound)
     arena_done(&arena);
 }
 
+static const char *same_id(void *arg, const char *key) { return "id"; }
+static const char *odd_names(void *arg, const char *key) { return "a.b *.c [x] !d\n/e  "; }
+
+#define SECURE(references)                                                                    \
+    CLASS GATEWAY("g",                                                                        \
+                  "{name: a, port: 443, protocol: HTTPS, tls: {certificateRefs: [" references \
+                  "]}}",                                                                      \
+                  "")
+
+Test(haproxy_table, a_listener_loads_only_the_names_that_choose_a_certificate)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const haproxy_host_t host = {.folder = "/i",
+                                 .certificate_id = same_id,
+                                 .certificate_names = odd_names};
+    const haproxy_files_t one = render(&arena, SECURE("{name: good}"), &host);
+    cr_expect_str_eq(one.hashed->text, "/i/certificates/id.pem !*\n");
+    cr_expect(strstr(one.config, one.hashed->name) && !strstr(one.config, " crt "));
+    cr_expect_str_eq(render(&arena, SECURE("{name: good}, {name: good}"), &host).hashed->text,
+                     "/i/certificates/id.pem a.b *.c\n/i/certificates/id.pem a.b *.c\n");
+}
+
 Test(haproxy_table, the_default_certificate_of_ingresses_stays_that_of_their_hosts)
 {
     CLEANUP(arena_done) arena_t arena = {0};
