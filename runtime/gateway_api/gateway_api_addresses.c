@@ -41,6 +41,15 @@ static void find_service(gateway_api_planner_t *p, gateway_api_parent_t *gateway
     if (owner && streq(or_empty(owner->uid), or_empty(object_meta_read(object->message)->uid)))
         gateway->service = service;
     gateway->is_name_taken = service && !gateway->service;
+    const char *problem =
+        service || !p->view->service_problem ? NULL : p->view->service_problem(p->view->arg, key);
+    gateway->is_forbidden =
+        problem ||
+        (!service && gateway_api_published(p->view->published, GATEWAY_API_FORBIDDEN,
+                                           or_empty(object_meta_read(object->message)->uid)));
+    if (!service)
+        gateway_api_fail(p, &gateway->unassigned, "AddressNotAssigned", "Service %s: %s", key,
+                         problem ? problem : "it does not exist; see the events of the Gateway");
     if (gateway->service && service_ranges_of(&p->scratch, service).len)
         gateway_api_fail(p, &gateway->unassigned, "Invalid",
                          "Troupe cannot limit the clients of a Gateway; remove the source ranges "
@@ -74,14 +83,20 @@ static void add_row(gateway_api_planner_t *p, map_t *keys, const char *key, cons
         vec_push(&p->plan.rows, ((gateway_api_row_t){.key = key, .value = value}));
 }
 
+static void add_listener_row(gateway_api_planner_t *p, const gateway_api_listener_t *l,
+                             const char *address, map_t *keys) {
+    const bool serves = l->is_open && !l->lacks_certificate;
+    add_row(p, keys, arena_printf(p->arena, "%s:%d|%s", address, l->port, l->host),
+            arena_printf(p->arena, "%s,%s", l->id,
+                         serves ? gateway_api_modes[l->mode].name : "closed"));
+}
+
 static void open_site(gateway_api_planner_t *p, gateway_api_listener_t *l, const char *address,
                       map_t *keys) {
     const char *site = arena_printf(p->arena, "%s:%d", address, l->port);
     l->is_open = true;
     add_row(p, keys, site, gateway_api_modes[l->mode].site);
-    add_row(p, keys, arena_printf(p->arena, "%s|%s", site, l->host),
-            arena_printf(p->arena, "%s,%s", l->id,
-                         l->lacks_certificate ? "closed" : gateway_api_modes[l->mode].name));
+    add_listener_row(p, l, address, keys);
 }
 
 // A listener is served only at a port that the load balancer has given to its Gateway.
@@ -108,8 +123,13 @@ static void open_listener(gateway_api_planner_t *p, gateway_api_listener_t *l, m
     }
 }
 
+// On the nodes' addresses, a wider listener would get the hosts of a listener without a row.
 void gateway_api_open_listeners(gateway_api_planner_t *p) {
     CLEANUP(map_done) map_t keys = {0};
-    for (size_t i = 0; i < p->plan.listeners.len; i++)
-        open_listener(p, p->plan.listeners.at[i], &keys);
+    for (size_t i = 0; i < p->plan.listeners.len; i++) {
+        gateway_api_listener_t *l = p->plan.listeners.at[i];
+        open_listener(p, l, &keys);
+        if (!l->is_open && !p->view->has_pool && !l->parent->gateway->is_forbidden)
+            add_listener_row(p, l, "*", &keys);
+    }
 }

@@ -5,6 +5,7 @@
 //
 //     version.PLURAL    the version of each kind that is defined
 //     authority.UID     the certificate authorities of a BackendTLSPolicy
+//     forbidden.UID     a Gateway whose first Service the API server has refused
 //     ID                "NAMESPACE/NAME" of a usable Secret, as in the list of the Ingresses
 #pragma once
 #include "k8s/core_v1.pb-c.h"
@@ -17,6 +18,7 @@
 #define GATEWAY_API_MAP        "troupe-gateway-api"
 #define GATEWAY_API_VERSION    "version."
 #define GATEWAY_API_AUTHORITY  "authority."
+#define GATEWAY_API_FORBIDDEN  "forbidden."
 
 enum { GATEWAY_API_PORTS_MAX = 64 }; // for one Gateway with its ListenerSets
 

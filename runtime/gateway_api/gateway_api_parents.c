@@ -99,8 +99,10 @@ static void divide_shares(gateway_api_planner_t *p) {
             gateway_api_fail_share(p, &p->plan.parents.at[i]->refusal, &items[i]);
 }
 
-// A ListenerSet is never older than its Gateway, and comes after it.
+// A ListenerSet is never older than its Gateway, and comes after it. A Gateway that gets no
+// Service comes last.
 static int64_t claim_time(const gateway_api_parent_t *parent) {
+    if (parent->gateway->is_forbidden) return INT64_MAX;
     int64_t own = time_wall_ms(object_meta_read(parent->object.message)->creationtimestamp);
     int64_t of_gateway =
         time_wall_ms(object_meta_read(parent->gateway->object.message)->creationtimestamp);

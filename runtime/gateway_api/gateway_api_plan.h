@@ -6,7 +6,7 @@
 // The table has three kinds of rows. A site is "ADDRESS:PORT", or "*:PORT" on the nodes' addresses.
 //
 //     SITE             http, tls or tcp
-//     SITE|HOST        ID,MODE of the listener; "closed" is the mode of one without a certificate
+//     SITE|HOST        ID,MODE of the listener; "closed" is the mode of one that cannot serve
 //     ID|HOST|PATH     the rules, best first, separated by "!". "=" precedes an exact path
 //
 // A rule is a list of steps: "method,GET|set,x-a,b|to,1,default_web_80". Users' text is
@@ -32,7 +32,9 @@ typedef struct {
     const char *(*secret_problem)(void *arg, const char *key); // NULL: it is usable
     // Returns the certificates of a ConfigMap as PEM, or NULL. Nodes have no such function.
     const char *(*find_bundle)(void *arg, const char *key);
-    const Core__ConfigMap *published; // on nodes; may be NULL
+    // Returns why a Service that has never existed cannot be created, or NULL. Not on nodes.
+    const char *(*service_problem)(void *arg, const char *key);
+    const Core__ConfigMap *published; // may be NULL
     void *arg;
 } gateway_api_view_t;
 
@@ -94,6 +96,7 @@ struct gateway_api_parent {
     const char *service_name, *wanted_address;
     const Core__Service *service; // NULL: it has none yet
     bool is_name_taken;           // by another Service
+    bool is_forbidden; // it has never got its Service, so it keeps no other Gateway from a host
     size_t sets_len, ports_len;
 };
 

@@ -30,7 +30,8 @@ typedef struct {
     uint64_t pass;
     int64_t revision; // that `id` and `text` were read from
     char id[SERVER_PAIR_ID_BYTES];
-    char *text; // owned; the problem of a Secret, or the certificates of a ConfigMap
+    char *text; // owned; the problem of a Secret or a Service, or the certificates of a ConfigMap
+    bool has_existed;
 } gateway_api_input_t;
 
 typedef struct {
@@ -98,7 +99,9 @@ static const record_t *use(controller_t *c, size_t what, const char *key,
     if (!input) map_put(&self->inputs, full, input = NEW(gateway_api_input_t));
     input->pass = self->pass;
     if (ret_input) *ret_input = input;
-    return informer_get_key(controller_cache(c, what), key);
+    const record_t *r = informer_get_key(controller_cache(c, what), key);
+    input->has_existed |= r != NULL;
+    return r;
 }
 
 static const void *use_object(controller_t *c, size_t what, const char *key) {
@@ -120,6 +123,13 @@ static void forget_unused(gateway_api_controller_t *self) {
 
 static const Core__Service *find_service(void *arg, const char *key) {
     return use_object(arg, SERVICES, key);
+}
+
+// A quota may refuse a Service for a moment after its deletion. Its Gateway must keep its hosts.
+static const char *service_problem(void *arg, const char *key) {
+    gateway_api_input_t *input;
+    use(arg, SERVICES, key, &input);
+    return input->has_existed ? NULL : input->text;
 }
 
 static const ProtobufCMessage *find_namespace(void *arg, const char *name) {
@@ -286,6 +296,10 @@ static node_t *wanted_data(controller_t *c, const gateway_api_view_t *view,
         if (view->lists[k].at)
             publish(c, data, GATEWAY_API_VERSION, gateway_api_names[k].plural,
                     find_kind(c, k)->version);
+    for (size_t i = 0; i < plan->parents.len; i++)
+        if (plan->parents.at[i]->is_forbidden && plan->parents.at[i]->listeners_len)
+            publish(c, data, GATEWAY_API_FORBIDDEN,
+                    object_meta_read(plan->parents.at[i]->object.message)->uid, "true");
     for (size_t i = 0; i < plan->policies.len; i++)
         if (plan->policies.at[i]->pem)
             publish(c, data, GATEWAY_API_AUTHORITY,
@@ -303,8 +317,7 @@ static node_t *wanted_data(controller_t *c, const gateway_api_view_t *view,
 static void note_map(controller_t *c, const gateway_api_view_t *view,
                      const gateway_api_plan_t *plan) {
     arena_t *arena = controller_arena(c);
-    const Core__ConfigMap *now =
-        use_object(c, CONFIGMAPS, GATEWAY_API_NAMESPACE "/" GATEWAY_API_MAP);
+    const Core__ConfigMap *now = view->published;
     if (!plan->parents.len || !view->is_on) {
         note(c, &configmap_kind, WRITE_DELETE, GATEWAY_API_NAMESPACE, GATEWAY_API_MAP,
              now ? "" : NULL);
@@ -328,11 +341,13 @@ static void sync_all(controller_t *c) {
                                .find_namespace = find_namespace,
                                .secret_problem = secret_problem,
                                .find_bundle = find_bundle,
+                               .service_problem = service_problem,
                                .arg = c};
     if (!read_lists(c, &view)) return;
     self->pass++;
     const network_settings_t settings = network_settings_of(
         use_object(c, CONFIGMAPS, NETWORK_SETTINGS_NAMESPACE "/" NETWORK_SETTINGS_NAME));
+    view.published = use_object(c, CONFIGMAPS, GATEWAY_API_NAMESPACE "/" GATEWAY_API_MAP);
     view.is_on = settings.has_ingress;
     view.has_pool = settings.pool.len;
     CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = gateway_api_plan(&arena, &view);
@@ -378,6 +393,15 @@ static void sync(controller_t *c, const char *key) {
         write_object(c, w);
 }
 
+// Only the first refusal brings a new plan, because each plan repeats the write at once.
+static void note_refusal(controller_t *c, const write_t *w, const char *why) {
+    gateway_api_input_t *input;
+    use(c, SERVICES, arena_printf(controller_arena(c), "%s/%s", w->namespace_, w->name), &input);
+    if (input->text) return;
+    input->text = str_dup(why);
+    controller_touch(c, ALL);
+}
+
 static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *obj,
                     const api_failure_t *failure) {
     const gateway_api_write_t *noted = controller_memory(c, w->key);
@@ -388,6 +412,8 @@ static void outcome(controller_t *c, const write_t *w, const ProtobufCMessage *o
         node_parse_json(controller_arena(c), noted->json, strlen(noted->json), SIZE_MAX, &tree,
                         &why))
         return;
+    if (failure->err == ERR_FORBIDDEN || failure->err == ERR_INVALID)
+        note_refusal(c, w, failure->why);
     const kind_t *kind = find_kind(c, GATEWAY_API_GATEWAYS);
     const node_t *owner = gateway_api_first(node_get(tree, "metadata"), "ownerReferences");
     const record_t *gateway = informer_get(controller_informer_of(c, kind), w->namespace_,

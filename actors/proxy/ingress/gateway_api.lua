@@ -42,12 +42,12 @@ local function find_site(address, port)
   return site, get(site)
 end
 
--- Returns the id and the mode. With `yields`, a certificate of an Ingress goes first.
+-- Returns the id, the mode and the hostname. With `yields`, a certificate of an Ingress goes first.
 local function find_listener(site, hosts, yields)
   for i, host in ipairs(hosts) do
     if yields and i <= 2 and get('ingress|' .. host) then return end
     local found = get(site .. '|' .. host)
-    if found then return found:match('(%x+),(%a+)') end
+    if found then return found:match('^%x+'), found:match('%a+$'), host end
   end
 end
 
@@ -281,7 +281,8 @@ local function route(txn)
   local host = txn:get_var('req.host') or ''
   if #host > 253 then return txn:done(txn:reply({status = 400})) end
   local hosts = hosts_of(host)
-  local id, mode = find_listener(find_site(address, port), hosts, false)
+  local id, mode, hostname = find_listener(find_site(address, port), hosts, false)
+  if mode == 'closed' and hostname ~= '' then return txn:done(txn:reply({status = 404})) end
   if mode ~= 'http' and mode ~= 'https' then return end
   local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}
   if #socket == #id and socket ~= id then return answer(r, 421) end

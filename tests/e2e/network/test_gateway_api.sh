@@ -102,6 +102,24 @@ soon "and the other listener is served" '^Programmed=True' conditions gateway/pa
 ctl delete service posing > /dev/null
 soon "the port is served when it is free" ' 404$' fetch http://any:8090/
 
+ctl create namespace poor > /dev/null
+ctl -n poor create quota none --hard=services.loadbalancers=0 > /dev/null
+await 15 is loadbalancers ctl -n poor get quota none -o jsonpath='{.status.used}'
+put Gateway 'all, namespace: poor' 'gatewayClassName: troupe, listeners: [{name: a, port: 8080, protocol: HTTP}, {name: b, port: 8092, protocol: HTTP}]'
+soon "a Gateway names the quota that forbids its Service" 'all-troupe: .*exceeded quota' ctl -n poor get gateway all -o jsonpath='{.status.conditions}'
+sleep 1 # ages are in seconds
+put Gateway named 'gatewayClassName: troupe, listeners: [{name: a, port: 8092, protocol: HTTP, hostname: named}]'
+route named "{$(to 8001)}" named
+soon "and keeps no other Gateway from a host" '^8001 ' fetch http://named:8092/
+ctl -n poor delete gateway all > /dev/null
+put Gateway wide 'gatewayClassName: troupe, listeners: [{name: a, port: 8092, protocol: HTTP}]'
+put HTTPRoute wide "parentRefs: [{name: wide}], rules: [{$(to 8002)}]"
+await 15 is '^8002 ' fetch http://any:8092/
+ctl patch service named-troupe -p '{"spec":{"loadBalancerSourceRanges":["10.9.0.0/16"]}}' > /dev/null
+soon "a wider listener does not get the host of a closed one" ' 404$' fetch http://named:8092/
+ctl delete gateway/named gateway/wide httproute/named httproute/wide > /dev/null
+await 15 is '^0$' on w1 sh -c 'ss -ltn | grep -c ":8092 "'
+
 # ---- changes ----------------------------------------------------------------------------------------------
 before=$(haproxy_pid)
 text='%[src] ${HOME} #;|!,&\"'\''%41'

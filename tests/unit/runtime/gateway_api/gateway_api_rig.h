@@ -54,6 +54,10 @@ static const char *rig_secret_problem(void *arg, const char *key) {
     return has_suffix(key, "/good") ? NULL : "broken";
 }
 
+static const char *rig_service_problem(void *arg, const char *key) {
+    return has_suffix(key, "/forbidden-troupe") ? "exceeded quota" : NULL;
+}
+
 static const char *rig_find_bundle(void *arg, const char *key) {
     text_t pem = {.arena = arg};
     for (int i = 0; has_suffix(key, "/roots") && i < 150; i++) text_add(&pem, "-----BEGIN\n");
@@ -70,6 +74,7 @@ static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {
                                .find_namespace = rig_find_namespace,
                                .secret_problem = rig_secret_problem,
                                .find_bundle = rig_find_bundle,
+                               .service_problem = rig_service_problem,
                                .arg = arena};
     for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
         const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, all.len + 1);

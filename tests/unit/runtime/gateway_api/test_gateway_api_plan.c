@@ -191,6 +191,29 @@ Test(gateway_api_plan, a_newer_gateway_of_another_namespace_takes_no_host)
                 "h ListenersNotValid\nx HostnameConflict\n");
 }
 
+Test(gateway_api_plan, a_listener_without_its_service_keeps_its_hosts_closed)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan = rig_plan(&arena, CLASS FOREIGN("h", LISTENER("x", "hostname: shop"))
+                                                   GATEWAY("g", LISTENER("a", ""), ""));
+    cr_expect_str_eq(plan.rows.at[0].key, "*:80|shop");
+    cr_expect(has_suffix(plan.rows.at[0].value, ",closed"));
+}
+
+Test(gateway_api_plan, a_gateway_that_gets_no_service_claims_no_host)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan =
+        rig_plan(&arena, CLASS FOREIGN("forbidden", LISTENER("x", ""))
+                             GATEWAY("g", LISTENER("a", "hostname: shop"), ""));
+    cr_expect(plan.parents.at[1]->listeners[0].is_open);
+    cr_expect_eq(plan.rows.len, 2);
+    cr_expect_str_eq(plan.parents.at[0]->unassigned.message,
+                     "Service e/forbidden-troupe: exceeded quota");
+}
+
 Test(gateway_api_plan, a_route_that_makes_a_row_too_long_is_refused)
 {
     CLEANUP(arena_done) arena_t arena = {0};
