@@ -19,6 +19,8 @@
 #define GATEWAY_API_VERSION    "version."
 #define GATEWAY_API_AUTHORITY  "authority."
 #define GATEWAY_API_FORBIDDEN  "forbidden."
+// In the finding IngressNotServed while HAProxy runs. The ports follow, as in " 80/TCP 443/TCP".
+#define GATEWAY_API_TAKEN      "another program has these ports:"
 
 enum { GATEWAY_API_PORTS_MAX = 64 }; // for one Gateway with its ListenerSets
 

@@ -8,6 +8,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/client/ingress_follow.h"
 #include "runtime/client/records.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
 
 #define KEY           "services"
 #define EXCLUDE_LABEL "node.kubernetes.io/exclude-from-external-load-balancers"
@@ -41,6 +42,10 @@ static balancer_candidate_t node_of(const record_t *record) {
         .name = record->name,
         .is_eligible = nodelife_is_ready(node) && !object_label(record->object, EXCLUDE_LABEL),
         .lacks_ingress = node->status && CONDITION_IS_TRUE(node->status, LOAD_BALANCER_NO_INGRESS)};
+    if (found.lacks_ingress)
+        found.taken_ports =
+            strstr(or_empty(CONDITION_OF(node->status, LOAD_BALANCER_NO_INGRESS)->message),
+                   GATEWAY_API_TAKEN);
     for (size_t i = node->status ? node->status->n_addresses : 0; i-- > 0;) { // the first counts
         ip_t ip = ip_parse(node->status->addresses[i]->address);
         if (ip.family && streq(or_empty(node->status->addresses[i]->type), "InternalIP"))
@@ -68,6 +73,7 @@ static void on_service(void *arg, const record_t *was, const record_t *is) {
 static void on_node(void *arg, const record_t *was, const record_t *is) {
     if (!was || !is || node_of(was).is_eligible != node_of(is).is_eligible ||
         node_of(was).lacks_ingress != node_of(is).lacks_ingress ||
+        !streq(or_empty(node_of(was).taken_ports), or_empty(node_of(is).taken_ports)) ||
         ip_compare(node_of(was).ip, node_of(is).ip) ||
         ip_compare(node_of(was).ipv6, node_of(is).ipv6) ||
         ip_compare(node_of(was).external, node_of(is).external))

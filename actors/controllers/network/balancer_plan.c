@@ -55,10 +55,20 @@ static bool is_of_ingress(const Core__Service *s) {
            streq(or_empty(s->spec->loadbalancerclass), LOAD_BALANCER_CLASS);
 }
 
+// Any tenant can ask for a port that a program of the node has. That must not affect other ports.
+static bool lacks_haproxy(const Core__Service *s, const balancer_candidate_t *node) {
+    if (!node->lacks_ingress || !(is_of_ingress(s) || load_balancer_is_of_gateway(s))) return false;
+    for (size_t i = 0; node->taken_ports && i < s->spec->n_ports; i++) {
+        char name[sizeof " -2147483648/TCP"];
+        snprintf(name, sizeof name, " %d/TCP", s->spec->ports[i]->port);
+        if (strstr(node->taken_ports, name)) return true;
+    }
+    return !node->taken_ports;
+}
+
 static bool can_serve(const balancer_view_t *view, const Core__Service *s,
                       const balancer_candidate_t *node) {
-    return node->is_eligible && (node->ip.family || node->ipv6.family) &&
-           !(node->lacks_ingress && (is_of_ingress(s) || load_balancer_is_of_gateway(s))) &&
+    return node->is_eligible && (node->ip.family || node->ipv6.family) && !lacks_haproxy(s, node) &&
            (!is_local(s) || view->has_endpoint(view->has_endpoint_arg, s, node->name));
 }
 

@@ -17,7 +17,9 @@ typedef struct {
     bool is_eligible;   // ready, and not excluded from load balancers by its label
     ip_t ipv6;          // IP_NONE: it has none
     ip_t external;      // listed in place of the node's own address of that family; IP_NONE: none
-    bool lacks_ingress; // its HAProxy cannot start
+    bool lacks_ingress; // its HAProxy cannot start, or lacks port 80 or 443
+    const char
+        *taken_ports; // a text with " 80/TCP" or " 443/TCP"; NULL: HAProxy has no port at all
 } balancer_candidate_t;
 
 typedef struct {

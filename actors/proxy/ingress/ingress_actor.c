@@ -391,11 +391,13 @@ static void sync_ports(actor_t *me, ingress_t *self, const ingress_plan_t *plan)
 }
 
 // Another closed port is no finding: any tenant could ask for one, and so move all addresses.
-static const char *closed_web_port(const ingress_t *self) {
-    return imap_get(&self->host.closed_ports, HAPROXY_HTTP_PORT) ||
-                   imap_get(&self->host.closed_ports, HAPROXY_HTTPS_PORT)
-               ? "another program has port 80 or 443; stop it, and run `sudo troupe accept ports`"
-               : NULL;
+static const char *closed_web_port(actor_t *me, const ingress_t *self) {
+    const bool http = imap_get(&self->host.closed_ports, HAPROXY_HTTP_PORT);
+    const bool https = imap_get(&self->host.closed_ports, HAPROXY_HTTPS_PORT);
+    if (!http && !https) return NULL;
+    return arena_printf(actor_arena(me),
+                        GATEWAY_API_TAKEN "%s%s; stop it, and run `sudo troupe accept ports`",
+                        http ? " 80/TCP" : "", https ? " 443/TCP" : "");
 }
 
 static void sync_haproxy(actor_t *me, ingress_t *self) {
@@ -439,7 +441,7 @@ static bool follow_wanted(actor_t *me, ingress_t *self) {
         return false;
     }
     // Without Gateways, only a start waits for a taken port.
-    if (!has_gateways && closed_web_port(self)) remove_haproxy(me, self);
+    if (!has_gateways && closed_web_port(me, self)) remove_haproxy(me, self);
     follow_backends(me, self);
     return self->gateways.state != GATEWAY_API_FOLLOW_WAITING && informer_is_synced(self->slices) &&
            informer_is_synced(self->list);
@@ -471,7 +473,8 @@ static void settle(actor_t *me) {
             tell_new_ports(me);
     }
     if (self->haproxy.problem_reason) report_problem(me, self);
-    if (self->haproxy.pid && !self->haproxy.failures) tell_finding(me, self, closed_web_port(self));
+    if (self->haproxy.pid && !self->haproxy.failures)
+        tell_finding(me, self, closed_web_port(me, self));
     if (haproxy_sync_has_servers(&self->haproxy))
         tell_synced(me, self, informer_revision(self->slices));
 }

@@ -517,3 +517,18 @@ Test(balancer_plan, the_address_of_the_ingress_leaves_a_node_that_cannot_serve_i
     world.nodes[1].lacks_ingress = false;
     EXPECT_PLAN("troupe-ingress: 10.0.0.200 (announced by node n2)\n");
 }
+
+Test(balancer_plan, a_taken_port_costs_only_its_gateways_the_node)
+{
+    world.view.nodes_len = 2;
+    world.nodes[0].lacks_ingress = true;
+    world.nodes[0].taken_ports = " 80/TCP;";
+    const Core__Service *web = add("web", GATEWAY_MARK);
+    const Core__Service *other = add("other", GATEWAY_MARK "spec.ports[0].port=8080");
+    apply();
+    cr_expect_eq(web->status->loadbalancer->n_ingress, 1);
+    cr_expect_eq(other->status->loadbalancer->n_ingress, 2);
+    world.nodes[0].taken_ports = NULL;
+    apply();
+    cr_expect_eq(other->status->loadbalancer->n_ingress, 1);
+}
