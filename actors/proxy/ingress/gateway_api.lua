@@ -42,10 +42,11 @@ local function find_site(address, port)
   return site, get(site)
 end
 
--- Returns the id, the mode and the hostname. With `yields`, a certificate of an Ingress goes first.
+-- Returns the id, the mode and the hostname. It ends at a host that `yields` names, if an Ingress has
+-- a certificate for that.
 local function find_listener(site, hosts, yields)
-  for i, host in ipairs(hosts) do
-    if yields and i <= 2 and get('ingress|' .. host) then return end
+  for _, host in ipairs(hosts) do
+    if yields[host] and get('ingress|' .. host) then return end
     local found = get(site .. '|' .. host)
     if found then return found:match('^%x+'), found:match('%a+$'), host end
   end
@@ -69,9 +70,8 @@ local function choose_stream(id, hosts)
 end
 
 -- No listener takes a host of an Ingress. One of HTTPS may lend it a certificate.
-local function is_of_ingress(hosts, mode)
-  local wildcard = hosts[2] or ''
-  return (get('named|' .. hosts[1]) or get('named|' .. wildcard)) and
+local function is_of_ingress(name, wildcard, mode)
+  return (get('named|' .. name) or get('named|' .. wildcard)) and
     (mode ~= 'https' or get('ingress|' .. wildcard))
 end
 
@@ -83,10 +83,13 @@ local function choose_connection(txn, has_hello)
   if kind ~= 'tls' and kind ~= 'tcp' then return kind and 'plain' or other end
   if kind == 'tls' and not has_hello then return end
   local hosts = hosts_of(has_hello and (txn.f:req_ssl_sni() or ''):lower() or '')
-  local id, mode = find_listener(site, hosts, site == '*:443')
-  if site == '*:443' and is_of_ingress(hosts, mode) then return other end
-  if mode == 'https' or mode == 'terminate' then return id end
-  return (mode == 'passthrough' or mode == 'tcp') and choose_stream(id, hosts) or other
+  local name, is_shared = hosts[1], site == '*:443'
+  local wildcard = #hosts > 2 and not get('443|' .. name) and hosts[2] or name
+  local id, mode = find_listener(site, hosts, {[name] = is_shared, [wildcard] = is_shared})
+  if not id or mode == 'closed' or is_shared and is_of_ingress(name, wildcard, mode) then return other end
+  if mode == 'https' then return id end
+  local backend = choose_stream(id, hosts)
+  return backend and mode == 'terminate' and id or backend or other
 end
 
 local function register_choice(name, choose)
@@ -281,7 +284,7 @@ local function route(txn)
   local host = txn:get_var('req.host') or ''
   if #host > 253 then return txn:done(txn:reply({status = 400})) end
   local hosts = hosts_of(host)
-  local id, mode, hostname = find_listener(find_site(address, port), hosts, false)
+  local id, mode, hostname = find_listener(find_site(address, port), hosts, {})
   if mode == 'closed' and hostname ~= '' then return txn:done(txn:reply({status = 404})) end
   if mode ~= 'http' and mode ~= 'https' then return end
   local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}

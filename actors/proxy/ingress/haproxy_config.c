@@ -465,8 +465,8 @@ static void add_gateway_lookup(text_t *out, const char *condition) {
               condition);
 }
 
-// On the nodes' ports 80 and 443, Gateways come after the Ingresses that name the host, and before
-// those that name none. Any other site has no Ingresses.
+// On the nodes' ports 80 and 443, exact hosts go first, and Ingresses without a host last.
+// Otherwise Ingresses go before Gateways. Any other site has no Ingresses.
 static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     static const char *const hosts[] = {"var(req.host),concat(|",
                                         "var(req.host),field(2,.,0),concat(!", "str(|),concat("};
@@ -482,13 +482,15 @@ static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_p
         text_addf(out,
                   "  acl of_gateway var(req.place),field(1,|),map_str(%s/" HAPROXY_TABLE
                   ") -m found\n"
-                  "  acl of_gateway var(req.place) -m reg :(?!80[|]|443[|])[0-9]+[|]\n",
-                  host->folder);
+                  "  acl of_gateway var(req.place) -m reg :(?!80[|]|443[|])[0-9]+[|]\n"
+                  "  acl is_exact var(req.place),field(1,|),field(-1,:),concat(|,req.host),"
+                  "map_str(%s/" HAPROXY_TABLE ") -m found\n",
+                  host->folder, host->folder);
         add_gateway_lookup(out, " of_gateway");
         text_add(out, "  http-request deny deny_status 404 if !routed of_gateway\n");
     }
     for (size_t i = 0; i < LENGTH_OF(hosts); i++) {
-        if (plan->gateways && i == LENGTH_OF(hosts) - 1) add_gateway_lookup(out, "");
+        if (plan->gateways && i) add_gateway_lookup(out, i == 1 ? " is_exact" : " !is_exact");
         if (has_fences)
             text_addf(out,
                       "  http-request set-var(req.fence_key) %s,req.lower)\n"

@@ -84,6 +84,15 @@ apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: ba
     rules: [{host: bare, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
 soon "an Ingress without a certificate has its host, too" "^8002 .* https:443 200$" fetch https://bare/
 ctl delete ingress/bare gateway/thief tlsroute/thief > /dev/null
+route exact.wild "{$(to 8001)}"
+apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: wild}, spec: {tls: [{secretName: ingress}],
+    rules: [{host: "*.wild", http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
+soon "the wildcard of an Ingress goes before a listener without a hostname" CN=ingress subject https://any.wild/
+check "and gets the requests" is '^8002 ' fetch http://any.wild/
+check "but an exact host of a route goes first" is '^8001 ' fetch http://exact.wild/
+check "also with HTTPS" is '^8001 ' fetch https://exact.wild/
+check "and with the listener's certificate" is CN=listener subject https://exact.wild/
+ctl delete ingress/wild httproute/exact.wild > /dev/null
 put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}]'
 soon "a second Gateway for the same port says what it needs" 'HostnameConflict .*loadBalancer=RANGE' conditions gateway/second '.listeners[0]'
 check_agreement
@@ -208,6 +217,15 @@ check "a kind that cannot be listed stops no Ingress" until_true 30 is '^8002 ' 
 serve_kind true
 check "and the Gateways return with it" until_true 30 is '^8001 ' fetch http://shop/
 ctl delete ingress meanwhile > /dev/null
+
+web=$(ctl get gateway web -o jsonpath='{.spec.listeners}')
+put Gateway web 'gatewayClassName: troupe, listeners: [{name: tls, port: 443, protocol: TLS, tls: {certificateRefs: [{name: listener}]}}]'
+soon "a listener that ends TLS takes no name without a route" ' 404$' fetch https://any/
+put TLSRoute any "parentRefs: [{name: web}], rules: [{$(to 8001)}]"
+soon "with one it does" '^8001 .* for= ' fetch https://any/
+check "but a client without a name still reaches the Ingresses" is '^8002 ' fetch -H 'Host: old' "https://$AT/"
+ctl delete tlsroute any > /dev/null
+put Gateway web "gatewayClassName: troupe, listeners: $web"
 
 # ---- with a range ---------------------------------------------------------------------------------------
 address_of() { ctl get gateway "$1" -o jsonpath='{.status.addresses[*].value}'; }
