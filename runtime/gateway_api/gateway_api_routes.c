@@ -234,7 +234,9 @@ static void use_backends(const gateway_api_route_t *route, map_t *backends) {
 }
 
 static const char *steps_of(arena_t *arena, const gateway_api_candidate_t *one) {
-    return arena_printf(arena, "%s%s", one->match->conditions, one->match->actions) + 1;
+    return arena_printf(arena, "%s%s%s", one->match->conditions, one->match->fences,
+                        one->match->actions) +
+           1;
 }
 
 // Rules behind one without conditions get no request, and are left out.

@@ -115,6 +115,7 @@ end
 local conditions = {}
 function conditions.method(r, method) return r.txn.f:method() == method end
 function conditions.call(r, method) return r.path:match('^/[^/]+/([^/]+)$') == method end
+function conditions.start(r, start) return r.path:sub(1, #start):lower() == start:lower() end
 function conditions.header(r, name, value) return header_of(r, name) == value end
 function conditions.query(r, name, value)
   if not r.query then
@@ -164,6 +165,7 @@ function actions.response_remove(r, name) later(r, 'remove', name) end
 function actions.timeout(r, ms) assert(r.txn:set_var('req.timeout', tonumber(ms))) end
 function actions.grpc(r) r.failure = 503 end
 function actions.fail() end
+function actions.fence(r, start) r.is_fenced = r.is_fenced or conditions.start(r, start) end
 function actions.pick(r, total) r.roll = math.random(tonumber(total)) end
 function actions.path(r, path) r.new_path = path end
 
@@ -266,7 +268,7 @@ end
 
 local function answer(r, status)
   local reply = r.txn:reply({status = status})
-  if r.location and not r.is_preflight then
+  if status == r.status then
     local query = r.txn.f:query()
     reply:add_header('location',
       r.location .. (r.new_path or r.txn.f:path()) .. (query and '?' .. query or ''))
@@ -290,6 +292,7 @@ local function route(txn)
   local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}
   if #socket == #id and socket ~= id then return answer(r, 421) end
   if not find_rule(r, id, hosts) then return end
+  if r.is_fenced then return answer(r, r.failure or 500) end
   if r.is_preflight or r.status then return answer(r, r.is_preflight and 204 or r.status) end
   if not r.backend or r.backend == '' then return answer(r, r.failure or 500) end
   if r.new_path then set_path(txn, r.new_path) end

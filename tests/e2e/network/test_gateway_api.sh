@@ -158,6 +158,10 @@ route guarded "{matches: [{path: {value: /admin}}], $(to 8001), filters: [{type:
 soon "a rule with an unknown filter fails" ' 500$' fetch http://guarded/admin/x
 check "the other rule serves" is ' 200$' fetch http://guarded/
 soon "the status says so" '^PartiallyInvalid=True UnsupportedValue .*ExtensionRef' conditions httproute/guarded '.parents[0]'
+route pattern "{matches: [{path: {type: RegularExpression, value: '/app/admin.*'}}], $(to 8001), filters: [{type: ExtensionRef}]},
+    {matches: [{path: {value: /app}}, {path: {value: /}}], $(to 8001)}"
+soon "with a pattern, it fails behind a longer prefix, too" ' 500$' fetch http://pattern/app/%41dmin.php
+for path in app/x x; do check "but /$path is served" is ' 200$' fetch http://pattern/$path; done
 # cert-manager's solver adds such a route beside one that redirects the host.
 route site '{filters: [{type: RequestRedirect, requestRedirect: {scheme: https, statusCode: 301}}]}'
 put HTTPRoute solver "parentRefs: [{name: web, sectionName: http}], hostnames: [site],

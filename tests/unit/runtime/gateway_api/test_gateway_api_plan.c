@@ -133,7 +133,6 @@ Test(gateway_api_plan, what_is_not_supported_fails_closed)
         RULE(SET("a", "\"b\\r\\nc: d\"")),
         RULE(SET("'a b'", "c")),
         RULE("filters: [{type: RequestRedirect, requestRedirect: {hostname: 'a|b'}}]"),
-        RULE("filters: [{type: Other}], matches: [{path: {type: RegularExpression, value: /a.*}}]"),
         WEB ROUTE("d", "r",
                   "rules: [{backendRefs: [{name: web, port: 80, filters: [{type: A}]}]}]"),
     };
@@ -145,6 +144,20 @@ Test(gateway_api_plan, what_is_not_supported_fails_closed)
     expect_plan(CLASS GATEWAY("g", LISTENER("a", ""), "tls: {frontend: {}}") ROUTE("d", "r", ""),
                 "g Invalid\nr NoMatchingParent\n");
     ASSERT_NO_LEAKS();
+}
+
+#define GUARDED(pattern)                                                                       \
+    WEB ROUTE("d", "r",                                                                        \
+              "rules: [{filters: [{type: Other}], matches: [{path: {type: RegularExpression, " \
+              "value: '" pattern "'}}]}, {matches: [{path: {value: /a}}], " TO(80) "}]")
+
+Test(gateway_api_plan, a_failing_pattern_fences_the_other_rules_of_its_route)
+{
+    expect_plan(GUARDED("/a/b.c") ROUTE("d", "s", "rules: [{" TO(81) "}]"),
+                "r partly UnsupportedValue\na|| start,/a/b|fail!to,1,d_web_81_http\n"
+                "a||/a fence,/a/b|to,1,d_web_80_http\n");
+    expect_plan(GUARDED("b.*"),
+                "r partly UnsupportedValue\na|| start,/|fail\na||/a fence,/|to,1,d_web_80_http\n");
 }
 
 Test(gateway_api_plan, text_of_users_is_encoded)
