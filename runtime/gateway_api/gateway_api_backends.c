@@ -28,10 +28,31 @@ static const char *target_key(gateway_api_planner_t *p, const gateway_api_policy
                         gateway_api_text(reference, "sectionName", ""));
 }
 
+// Returns NULL unless the reference names a port that its Service lacks. The ancestors of such a
+// policy are the Gateways that use any port of the Service.
+static gateway_api_target_t *find_unknown_section(gateway_api_planner_t *p, const char *key) {
+    const char *bar = strrchr(key, '|');
+    if (!bar[1]) return NULL;
+    const char *name = arena_strndup(&p->scratch, key, (size_t)(bar - key));
+    gateway_api_target_t *target = map_get(&p->sections, name);
+    const Core__Service *service = target ? NULL : p->view->find_service(p->view->arg, name);
+    if (service) map_put(&p->sections, name, target = ARENA_NEW(p->arena, gateway_api_target_t));
+    for (size_t i = 0; service && service->spec && i < service->spec->n_ports; i++)
+        map_put(&p->sections,
+                arena_printf(&p->scratch, "%s|%s", name, or_empty(service->spec->ports[i]->name)),
+                target);
+    return map_get(&p->sections, key) ? NULL : target;
+}
+
 static void add_target(gateway_api_planner_t *p, gateway_api_policy_t *policy,
                        const node_t *reference) {
     const char *key = target_key(p, policy, reference);
     if (!key) return;
+    if (find_unknown_section(p, key))
+        gateway_api_fail(p, &policy->result.refusal, "TargetNotFound",
+                         "Service %.253s has no port with the name %.100s",
+                         gateway_api_text(reference, "name", ""),
+                         gateway_api_text(reference, "sectionName", ""));
     const gateway_api_target_t *known = map_get(&p->targets, key), added = {.policy = policy};
     if (!known)
         map_put(&p->targets, key, arena_dup(p->arena, &added, sizeof added));
@@ -144,8 +165,9 @@ void gateway_api_add_ancestors(gateway_api_planner_t *p) {
     for (size_t i = 0; i < p->plan.policies.len; i++) {
         gateway_api_policy_t *policy = p->plan.policies.at[i];
         GATEWAY_API_EACH(one, policy->spec, "targetRefs") {
-            const gateway_api_target_t *target =
-                map_get(&p->targets, or_empty(target_key(p, policy, one)));
+            const char *key = target_key(p, policy, one);
+            const gateway_api_target_t *target = map_get(&p->targets, or_empty(key));
+            if (target && find_unknown_section(p, key)) target = find_unknown_section(p, key);
             for (size_t k = 0; target && k < target->gateways_len; k++)
                 add_ancestor(p, policy, target->gateways[k]);
         }
@@ -158,6 +180,11 @@ static void note_gateway(gateway_api_target_t *target, const gateway_api_parent_
     if (target->gateways_len < ANCESTORS_MAX) target->gateways[target->gateways_len++] = gateway;
 }
 
+static void note_route(gateway_api_target_t *target, const gateway_api_result_t *route) {
+    for (const gateway_api_link_t *link = route->links; target && link; link = link->next)
+        if (!link->refusal.reason) note_gateway(target, link->gateway);
+}
+
 // A policy for the port goes before one for the whole Service.
 static gateway_api_policy_t *find_policy(gateway_api_planner_t *p,
                                          const gateway_api_result_t *route,
@@ -168,11 +195,10 @@ static gateway_api_policy_t *find_policy(gateway_api_planner_t *p,
         gateway_api_target_t *target =
             map_get(&p->targets,
                     arena_printf(&p->scratch, "%s|%s", backend->service_key, sections[i]));
-        if (!target) continue;
-        best = target->policy;
-        for (const gateway_api_link_t *link = route->links; link; link = link->next)
-            if (!link->refusal.reason) note_gateway(target, link->gateway);
+        if (target) best = target->policy;
+        note_route(target, route);
     }
+    note_route(map_get(&p->sections, backend->service_key), route);
     return best;
 }
 

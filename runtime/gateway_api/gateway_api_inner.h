@@ -15,12 +15,13 @@ typedef struct {
     arena_t scratch; // for the present route
     const gateway_api_view_t *view;
     gateway_api_plan_t plan;
-    map_t parents; // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
-    map_t grants;  // namespace -> a list of specs
-    map_t permits; // what the grants allow, for the sources that have asked
-    map_t targets; // "SERVICE|SECTION" -> what the policies for it share
-    map_t found;   // name -> ingress_upstream_t
-    map_t tenants; // namespace -> what attaching its routes has found and cost
+    map_t parents;  // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
+    map_t grants;   // namespace -> a list of specs
+    map_t permits;  // what the grants allow, for the sources that have asked
+    map_t targets;  // "SERVICE|SECTION" -> what the policies for it share
+    map_t sections; // "SERVICE" -> the same for unknown sections; "SERVICE|PORT" -> that pointer
+    map_t found;    // name -> ingress_upstream_t
+    map_t tenants;  // namespace -> what attaching its routes has found and cost
 } gateway_api_planner_t;
 
 typedef struct {
@@ -91,7 +92,7 @@ void gateway_api_add_ancestors(gateway_api_planner_t *p);
 gateway_api_allowed_t gateway_api_read_allowed(gateway_api_planner_t *p, const node_t *rule,
                                                const char *fallback);
 void gateway_api_read_addresses(gateway_api_planner_t *p, gateway_api_parent_t *gateway);
-// `claims` has the ports and hosts of earlier listeners.
+// `claims` has the ports, hosts and ids of earlier listeners.
 void gateway_api_read_listeners(gateway_api_planner_t *p, gateway_api_parent_t *parent,
                                 map_t *claims);
 // `modes` has a bit for the mode of each listener that the route is attached to.

@@ -179,7 +179,13 @@ static void claim_ports(gateway_api_planner_t *p, gateway_api_parent_t *parent, 
         if (!map_get(claims, own) && parent->gateway->ports_len == GATEWAY_API_PORTS_MAX)
             gateway_api_fail(p, &l->refusal, "TooManyListeners", "a Gateway has at most %d ports",
                              GATEWAY_API_PORTS_MAX);
+        // HAProxy would not start with two sockets of one name.
+        if (map_get(claims, l->id))
+            gateway_api_fail(p, &l->refusal, "UnsupportedValue",
+                             "an older listener has the same hash; rename the %s",
+                             gateway_api_names[parent->object.kind].name);
         if (l->refusal.reason) continue;
+        map_put(claims, l->id, l);
         parent->gateway->ports_len += !map_put(claims, own, l);
         map_put(claims, port, l);
         map_put(claims, host, l);

@@ -131,6 +131,7 @@ gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *vi
     map_done(&p.permits);
     map_done(&p.tenants);
     map_done(&p.targets);
+    map_done(&p.sections);
     map_done(&p.found);
     return p.plan;
 }

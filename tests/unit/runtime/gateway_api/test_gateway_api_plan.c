@@ -1,4 +1,5 @@
 // From Gateways and routes to the table, and to the reasons why something is not served.
+#include "runtime/gateway_api/gateway_api_inner.h"
 #include "tests/support/leaks.h"
 #include "tests/unit/runtime/gateway_api/gateway_api_rig.h"
 
@@ -227,6 +228,21 @@ Test(gateway_api_plan, a_gateway_that_gets_no_service_claims_no_host)
                      "Service e/forbidden-troupe: exceeded quota");
 }
 
+// No two texts with the same id are known, so the test claims the id.
+Test(gateway_api_plan, a_listener_whose_id_is_taken_is_refused)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan(&arena, WEB);
+    CLEANUP(map_done) map_t claims = {0};
+    gateway_api_planner_t p = {.arena = &arena, .view = &(gateway_api_view_t){.is_on = true}};
+    gateway_api_parent_t *gateway = plan.parents.at[0];
+    map_put(&claims, gateway->listeners[0].id, gateway);
+    gateway->listeners_len = 0;
+    gateway_api_read_listeners(&p, gateway, &claims);
+    cr_expect_str_eq(gateway->listeners[0].refusal.reason, "UnsupportedValue");
+    arena_done(&p.scratch);
+}
+
 Test(gateway_api_plan, a_route_that_makes_a_row_too_long_is_refused)
 {
     CLEANUP(arena_done) arena_t arena = {0};
@@ -265,6 +281,16 @@ Test(gateway_api_plan, the_certificates_of_a_policy_are_counted_and_limited)
     cr_expect_eq(plan.backends.at[0].authority_len, 150);
     expect_plan(RULE("") POLICY("p", "", AUTHORITY("roots}, {kind: ConfigMap, name: roots")),
                 "p Invalid\na|| to,1,\n");
+}
+
+Test(gateway_api_plan, a_policy_for_an_unknown_port_gets_a_status)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan =
+        rig_plan(&arena, RULE("") POLICY("p", "sectionName: typo", AUTHORITY("good")));
+    cr_expect_str_eq(plan.policies.at[0]->result.refusal.reason, "TargetNotFound");
+    cr_expect_not_null(plan.policies.at[0]->result.links);
 }
 
 #define TLS_LISTENER(name, mode)                                                       \
