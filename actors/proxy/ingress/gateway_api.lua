@@ -42,8 +42,8 @@ local function find_site(address, port)
   return site, get(site)
 end
 
--- Returns the id, the mode and the hostname. It ends at a host that `yields` names, if an Ingress has
--- a certificate for that.
+-- Returns the id, the mode and the hostname. For the hosts in `yields`, a certificate of an Ingress
+-- goes first.
 local function find_listener(site, hosts, yields)
   for _, host in ipairs(hosts) do
     if yields[host] and get('ingress|' .. host) then return end
@@ -303,8 +303,8 @@ local function route(txn)
   assert(txn:set_var('req.route', r.backend))
 end
 
--- HAProxy goes on after an error in an action. So these two unset a variable as their last step, and
--- the configuration refuses the message while that is set.
+-- HAProxy goes on after an error in an action. So these two unset a variable as their last step,
+-- and the configuration refuses the message while that is set.
 core.register_action('request', {'http-req'}, function(txn)
   route(txn)
   txn:unset_var('req.is_pending')

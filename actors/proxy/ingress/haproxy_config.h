@@ -16,7 +16,7 @@
 #define HAPROXY_SELF_SIGNED      "self-signed.pem"
 #define HAPROXY_TABLE            "gateways.map"
 #define HAPROXY_SCRIPT           "gateways.lua"
-#define HAPROXY_HASHED           "hashed" // a folder of files that are named by a hash of their text
+#define HAPROXY_HASHED           "hashed" // a folder; each name is a hash of the text
 #define HAPROXY_SOCKET           "admin.sock"
 #define HAPROXY_ROOT             "root"     // the folder that HAProxy sees as /
 #define HAPROXY_LOG_SOCKET       "log.sock" // in HAPROXY_ROOT
