@@ -1,13 +1,24 @@
 #include "actors/chaos/availability.h"
 #include "actors/chaos/experiment_plan.h"
+#include "runtime/client/chaos/url_monitor.h"
 
-void availability_add(availability_t *self, int64_t sent_ms, bool is_good) {
+static void add_request(availability_t *self, int64_t sent_ms, bool is_good) {
+    self->last_ms = sent_ms;
     self->requests++;
     self->failures += !is_good;
     if (!self->is_in_gap) self->gap_since_ms = sent_ms;
     if (sent_ms - self->gap_since_ms > self->longest_gap_ms)
         self->longest_gap_ms = sent_ms - self->gap_since_ms;
     self->is_in_gap = !is_good;
+}
+
+void availability_add(availability_t *self, int64_t sent_ms, bool is_good) {
+    if (sent_ms - self->last_ms > URL_MONITOR_SLOW_MS) {
+        self->unmeasured_ms += sent_ms - self->last_ms;
+        while (sent_ms - self->last_ms > URL_MONITOR_EVERY_MS)
+            add_request(self, self->last_ms + URL_MONITOR_EVERY_MS, false);
+    }
+    add_request(self, sent_ms, is_good);
 }
 
 const char *availability_judge(const availability_t *self,

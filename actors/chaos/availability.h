@@ -5,12 +5,15 @@
 
 typedef struct {
     int64_t requests, failures, longest_gap_ms;
+    int64_t unmeasured_ms;
+    int64_t last_ms;      // when the last request was sent
     int64_t gap_since_ms; // when the first of the present failures was sent
     bool is_in_gap;
 } availability_t;
 
-// Call it in the order in which the requests were sent. A gap lasts from the first failed request
-// until the next good one was sent.
+// Call it in the order in which the requests were sent; times count from the start of the faults. A
+// gap lasts from the first failed request until the next good one was sent. Requests that were not
+// sent count as failed: a fault that stops the measuring master may have stopped the service, too.
 void availability_add(availability_t *self, int64_t sent_ms, bool is_good);
 // Returns which demand of the check is missed, in the arena; NULL: none.
 const char *availability_judge(const availability_t *self,

@@ -290,10 +290,10 @@ static void give_orders(chaos_t *self) {
         if (!hit->order) continue;
         const uint64_t tag = tag_of_run(self, TAG_INJECT + r->given);
         if (lasts_in_pod(hit))
-            actor_open(self->me, API_SERVER,
-                       msg_unpack_own(actor_arena(self->me), &api__pod_exec__descriptor,
-                                      blob_bytes(hit->order)),
-                       1, tag);
+            hit->stream = actor_open(self->me, API_SERVER,
+                                     msg_unpack_own(actor_arena(self->me), &api__pod_exec__descriptor,
+                                                    blob_bytes(hit->order)),
+                                     1, tag);
         else if (has_prefix(hit->target, EXPERIMENT_PODS))
             kill_pod(self, hit, tag);
         else
@@ -335,8 +335,21 @@ static void on_node(void *arg, const record_t *was, const record_t *is) {
 
 // ---- the run ------------------------------------------------------------------------------------
 
+// A node that hangs would begin these faults after the experiment.
+static void cancel_pod_orders(chaos_t *self) {
+    run_t *r = self->run;
+    for (size_t i = 0; i < r->hits.len; i++) {
+        const hit_t *hit = &r->hits.at[i];
+        if (!hit->stream || !hit->is_open) continue;
+        actor_cancel(self->me, hit->stream);
+        const bool is_late = actor_now_ms(self->me) - hit->set_ms >= ASK_MS;
+        run_ended_for_pod(r, i, is_late ? "its node has not begun the fault in time" : NULL);
+    }
+}
+
 static void ask_clear(chaos_t *self) {
     run_t *r = self->run;
+    cancel_pod_orders(self);
     Actor__ClearFaults clear = {PROTOBUF_C_MESSAGE_INIT(&actor__clear_faults__descriptor)};
     clear.names = ARENA_ARRAY(actor_arena(self->me), const char *, r->next + 1);
     for (size_t i = 1; i <= r->next; i++)

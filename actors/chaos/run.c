@@ -271,7 +271,11 @@ void run_resume(run_t *r, const Experiments__ExperimentStatus *was, int64_t now_
         const Experiments__ExperimentAvailability *one = was->availability[next++];
         r->addresses[i].sum = (availability_t){.requests = one->requests,
                                                .failures = one->failures,
-                                               .longest_gap_ms = one->longestgapmillis};
+                                               .longest_gap_ms = one->longestgapmillis,
+                                               .unmeasured_ms = one->unmeasuredmillis,
+                                               .last_ms = one->lastrequestmillis,
+                                               .gap_since_ms = one->lastrequestmillis - one->presentgapmillis,
+                                               .is_in_gap = one->has_presentgapmillis};
     }
     if (!is_empty(was->message)) run_fail(r, was->message); // else it has none before it is over
     for (size_t i = 0; i < was->n_faults; i++) resume_hit(r, was->faults[i]);
@@ -300,7 +304,7 @@ void run_error(run_t *r, const char *source, const char *message) {
 void run_requested(run_t *r, size_t check, const url_result_t *result) {
     run_address_t *address = &r->addresses[check];
     if (r->phase == RUN_PREPARE || result->began_ms < r->began_ms) return;
-    availability_add(&address->sum, result->began_ms, result->is_available);
+    availability_add(&address->sum, result->began_ms - r->began_ms, result->is_available);
     if (result->is_answered || result->began_ms - address->error_ms < ERROR_EVERY_MS) return;
     address->error_ms = result->began_ms;
     run_error(r, r->spec->spec->steadystate[check]->address, "no answer");
@@ -454,6 +458,12 @@ static const char *add_availability(const run_t *r, arena_t *arena, Experiments_
         one->requests = sum->requests;
         one->failures = sum->failures;
         one->longestgapmillis = sum->longest_gap_ms;
+        one->has_unmeasuredmillis = sum->unmeasured_ms;
+        one->unmeasuredmillis = sum->unmeasured_ms;
+        one->has_lastrequestmillis = true;
+        one->lastrequestmillis = sum->last_ms;
+        one->has_presentgapmillis = sum->is_in_gap;
+        one->presentgapmillis = sum->last_ms - sum->gap_since_ms;
         s->availability[s->n_availability++] = one;
         if (!missed) missed = availability_judge(sum, spec->steadystate[i], arena);
     }

@@ -24,6 +24,7 @@ typedef struct {
     char *message;                // owned; what went wrong setting it; NULL: nothing
     blob_t *order;                // owned; its strike's Inject, until sent; NULL: another has it.
                                   // For a pod it holds its PodExec, or for a kill its UID and a NUL.
+    uint64_t stream;              // of a pod's order
     int64_t at_ms, for_ms;        // after the start; how long it lasts
     int64_t set_ms, end_ms;       // on the actor's clock
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet

@@ -65,8 +65,10 @@ static fault_commands_t lose_packets(arena_t *arena, const Api__PodFault *fault)
     "for p in /proc/[0-9]*; do [ $p/ns/ipc -ef /proc/self/fd/3 ] && kill -" signal \
     " ${p#/proc/}; "                                                               \
     "done 2> /dev/null; true"
-static const fault_commands_t freeze = {.begin = SIGNAL_ALL("STOP") "; " SIGNAL_ALL("STOP"),
-                                        .end = SIGNAL_ALL("CONT")};
+// Each pause has an entry in the pod's folder, and only the last one can remove that folder.
+static const fault_commands_t freeze = {
+    .begin = "mkdir -p \"$1/$$\" && { " SIGNAL_ALL("STOP") "; " SIGNAL_ALL("STOP") "; }",
+    .end = "rmdir \"$1/$$\" \"$1\" && { " SIGNAL_ALL("CONT") "; }"};
 
 static fault_commands_t delay_packets(arena_t *arena, const Api__PodFault *fault) {
     return (fault_commands_t){

@@ -14,7 +14,7 @@ enum { FAULT_SCRIPT_IPC_FD = 3, FAULT_SCRIPT_END_FD = 4 };
 #define FAULT_SCRIPT_RULE ".rule"
 
 // The script takes the path of the FIFO behind descriptor 4 as $0. At the end it deletes the FIFO,
-// and the file of that name with FAULT_SCRIPT_RULE.
+// and the file of that name with FAULT_SCRIPT_RULE. $1 is a path for a folder of this pod alone.
 // ERR_BAD_REQUEST: the fault is not valid.
 err_t fault_script_print(text_t *out, const Api__PodFault *fault, why_t *why) MUST_USE;
 // Returns a name for the fault that is safe in a path and in a rule. In the arena.

@@ -99,7 +99,8 @@ static int open_own_namespace(actor_t *me, const stream_t *s, uint32_t pid, cons
 
 static err_t start_script(actor_t *me, stream_t *s, why_t *why) {
     const char *path = fifo_of(me, order_of(me, s)->fault->name);
-    const char *const argv[] = {"sh", "-c", text_str(&s->rest), path, NULL};
+    const char *const argv[] = {"sh", "-c", text_str(&s->rest), path, fifo_of(me, s->sandbox_id),
+                                NULL};
     int ends[2];
     CLEANUP(blob_unref) blob_t *rule = msg_blob(&rule_of(me, order_of(me, s))->base);
     err_t err = fs_make_dirs(fifo_folder(me), 0700, why);

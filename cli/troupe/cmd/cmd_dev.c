@@ -89,7 +89,7 @@ static err_t start(dev_cluster_t *c, const dev_flags_t *f, why_t *why) {
         err = f->rehearsal.is_real ? dev_state_put(c->folder, keys, why)
                                    : dev_state_restore(c->folder, f->from, why);
     if (!err && f->from) err = dev_cluster_await(c, &f->cluster.shape, why);
-    if (err || (f->cluster.folder && !f->from)) return err;
+    if (err || f->cluster.folder) return err;
     return dev_state_save(c->folder, arena_printf(&c->arena, "%s/" DEV_FIRST_STATE, c->folder),
                           why);
 }
@@ -124,15 +124,24 @@ static err_t find_kept(dev_flags_t *f, why_t *why) {
     CLEANUP(dev_record_done) dev_record_t was = {0};
     o->name = f->name;
     o->is_kept = !f->rehearsal.is_real && dev_folder_fits_on_disk(&f->arena);
+    if (!dev_folder_fits_on_disk(&f->arena) && !o->shape.has_containers)
+        (void)fputs("warning: this cluster is lost when it ends; to keep it, set XDG_CACHE_HOME to "
+                    "a folder with a shorter path\n",
+                    stderr);
     err_t err = dev_names_find_kept(&f->arena, f->name, &o->folder, why);
     if (!err && o->folder) err = dev_record_read(&f->arena, o->folder, &was, why);
     if (err || !o->folder) return err;
     o->former_port = was.port;
     o->is_kept = true;
-    if (!f->rehearsal.is_real && was.shape.masters == o->shape.masters &&
-        was.shape.nodes == o->shape.nodes && was.shape.has_containers == o->shape.has_containers &&
+    if (f->from)
+        return why_set(why, ERR_EXISTS,
+                       "the cluster %s exists, and --from would replace its objects; run `troupe "
+                       "dev start %s`, or `troupe dev delete %s`",
+                       f->name, f->name, f->name);
+    if (was.shape.masters == o->shape.masters && was.shape.nodes == o->shape.nodes &&
+        was.shape.has_containers == o->shape.has_containers &&
         was.shape.has_controllers == o->shape.has_controllers)
-        return ERR_OK;
+        return dev_record_check_data(&f->arena, o->folder, &was, why);
     return why_set(why, ERR_EXISTS,
                    "the cluster %s exists with other options; run `troupe dev start %s`, or "
                    "`troupe dev delete %s`",

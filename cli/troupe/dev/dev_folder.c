@@ -66,10 +66,14 @@ bool dev_folder_has_containers(const char *path) {
     return !fs_is_missing(machines);
 }
 
-bool dev_folder_is_kept(const char *path) {
+bool dev_folder_is_named(const char *path) {
     CLEANUP(free_charp) char *real = realpath(path, NULL);
+    return real && has_prefix(strrchr(real, '/') + 1, NAMED_PREFIX);
+}
+
+bool dev_folder_is_kept(const char *path) {
     CLEANUP(free_charp) char *mark = str_printf("%s/" DISPOSABLE, path);
-    return real && has_prefix(strrchr(real, '/') + 1, NAMED_PREFIX) && access(mark, F_OK);
+    return dev_folder_is_named(path) && access(mark, F_OK);
 }
 
 void dev_folder_keep(const char *path) {

@@ -29,6 +29,7 @@ err_t dev_folder_open(const char *path, int *ret_lock_fd, why_t *why) MUST_USE; 
 bool dev_folder_fits_on_disk(arena_t *arena); // the path of the user's cache is short enough
 void dev_folder_keep(const char *path);
 err_t dev_folder_give_up(const char *path, why_t *why) MUST_USE;
+bool dev_folder_is_named(const char *path); // it was made to be kept
 bool dev_folder_is_kept(const char *path);
 bool dev_folder_has_containers(const char *path);
 void dev_folder_remove_if_abandoned(const char *path);

@@ -11,10 +11,13 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
+#include <limits.h>
 #include <signal.h>
 #include <sys/pidfd.h>
 #include <sys/prctl.h>
 #include <unistd.h>
+
+#define STOPPING "stopping" // in the folder, from a stop until the next start
 
 enum { NAME_MAX_BYTES = 20, LEFTOVER_WAIT_MS = 5000, END_WAIT_MS = 300 * 1000, POLL_MS = 5 };
 
@@ -34,6 +37,15 @@ static pid_t keeper_of(const char *link) {
     CLEANUP(free_charp) char *lock = str_printf("%s.lock", link);
     pid_t pid;
     return lock_holder(lock, &pid, NULL) ? 0 : pid;
+}
+
+static err_t await_end(const char *name, const char *link, why_t *why) {
+    const int64_t deadline_ms = clock_monotonic_ms() + END_WAIT_MS;
+    for (pid_t pid; (pid = keeper_of(link));)
+        if (!wait_until(deadline_ms, POLL_MS))
+            return why_set(why, ERR_TIMEOUT, "process %d of the cluster %s does not end", pid,
+                           name);
+    return ERR_OK;
 }
 
 // A reboot or a kill of all its processes leaves the files also of a cluster that is not kept.
@@ -86,7 +98,10 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
 
 err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) {
     CLEANUP(close_fdp) int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
-    if (!dev_folder_is_kept(folder) && symlink(folder, name->link))
+    // A relative link lets the user move the cache.
+    CLEANUP(free_charp) char *relative = str_printf("..%s", strrchr(folder, '/'));
+    if (!dev_folder_is_kept(folder) &&
+        symlink(dev_folder_is_named(folder) ? relative : folder, name->link))
         return why_errno(why, errno, "%s", name->link);
     fs_sync_parent(name->link);
     dev_folder_keep(folder);
@@ -117,9 +132,20 @@ err_t dev_names_find(arena_t *arena, const char *name, const char **ret_link, wh
 
 err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_folder, why_t *why) {
     const char *link = "";
-    const err_t err = link_of(arena, name, &link, why);
-    CLEANUP(free_charp)
-    char *folder = !err && dev_folder_is_kept(link) ? realpath(link, NULL) : NULL;
+    char target[PATH_MAX] = "";
+    err_t err = link_of(arena, name, &link, why);
+    *ret_folder = NULL;
+    if (err) return err;
+    if (readlink(link, target, sizeof target - 1) > 0 && has_prefix(target, "../") &&
+        access(link, F_OK))
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s/%s is missing; put it back, or run `troupe dev delete %s`",
+                       dev_folder_cache(arena), target + strlen("../"), name);
+    if (!dev_folder_is_kept(link)) return ERR_OK;
+    const char *mark = arena_printf(arena, "%s/" STOPPING, link);
+    if (!fs_is_missing(mark)) err = await_end(name, link, why);
+    if (!err) (void)unlink(mark);
+    CLEANUP(free_charp) char *folder = realpath(link, NULL);
     *ret_folder = arena_strdup(arena, folder);
     return err;
 }
@@ -151,13 +177,10 @@ err_t dev_names_list(why_t *why) {
 static err_t end_keeper(const char *name, const char *link, why_t *why) {
     const pid_t pid = keeper_of(link);
     CLEANUP(close_fdp) int keeper = pid ? pidfd_open(pid, 0) : -1;
+    CLEANUP(free_charp) char *mark = str_printf("%s/" STOPPING, link);
+    if (pid) (void)!fs_write(mark, "", 0, NULL);
     if (keeper_of(link) == pid) pidfd_send_signal(keeper, SIGTERM, NULL, 0);
-    const int64_t deadline_ms = clock_monotonic_ms() + END_WAIT_MS;
-    while (keeper_of(link))
-        if (!wait_until(deadline_ms, POLL_MS))
-            return why_set(why, ERR_TIMEOUT, "process %d of the cluster %s does not end", pid,
-                           name);
-    return ERR_OK;
+    return await_end(name, link, why);
 }
 
 err_t dev_names_stop(const char *name, why_t *why) {

@@ -18,7 +18,8 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
 err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) MUST_USE;
 void dev_name_done(dev_name_t *name);
 
-// Sets *ret_folder to the kept folder of a cluster, or to NULL if there is none.
+// Sets *ret_folder to the kept folder of a cluster, or to NULL if there is none. Waits for the end
+// of a stop.
 err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_folder,
                           why_t *why) MUST_USE;
 // Returns the link of a cluster that runs.

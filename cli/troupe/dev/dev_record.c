@@ -1,4 +1,5 @@
 #include "cli/troupe/dev/dev_record.h"
+#include "cli/troupe/rootless/site_layout.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
@@ -62,4 +63,17 @@ err_t dev_record_read(arena_t *arena, const char *folder, dev_record_t *r, why_t
 void dev_record_done(dev_record_t *record) {
     vec_done(&record->mounts);
     vec_done(&record->local_ports);
+}
+
+err_t dev_record_check_data(arena_t *arena, const char *folder, const dev_record_t *r, why_t *why) {
+    const bool has_machines = r->shape.has_containers;
+    for (int64_t i = 0; i < (has_machines ? r->shape.nodes : r->shape.masters); i++) {
+        const char *data = has_machines
+                               ? site_machine_path(arena, folder, (size_t)i, "lib/troupe")
+                               : arena_printf(arena, "%s/master-%lld", folder, (long long)i + 1);
+        if (!fs_has_content(data))
+            return why_set(why, ERR_NOT_FOUND,
+                           "%s is missing or empty; put it back, or delete the cluster", data);
+    }
+    return ERR_OK;
 }

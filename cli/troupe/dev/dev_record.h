@@ -17,3 +17,6 @@ err_t dev_record_write(const dev_cluster_t *c, const dev_options_t *options, why
 err_t dev_record_read(arena_t *arena, const char *folder, dev_record_t *ret_record,
                       why_t *why) MUST_USE;
 void dev_record_done(dev_record_t *record);
+// Fails if a master or a machine has lost its data folder: its start would found a new cluster.
+err_t dev_record_check_data(arena_t *arena, const char *folder, const dev_record_t *record,
+                            why_t *why) MUST_USE;

@@ -1,4 +1,5 @@
 #include "cli/troupectl/cmd/chaos_pods.h"
+#include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/base/rng.h"
@@ -71,4 +72,29 @@ int chaos_pods_inject(ctl_t *ctl, const Actor__FaultRule *rule, const char *cons
         printf("%s %s: for %g s\nHit: %s\n", rule->name, fault_kind_name(rule->kind),
                rule->for_ms / 1000.0, hit.at);
     return code;
+}
+
+static void add_matches(ctl_t *ctl, const experiment_pods_t *side) {
+    objects_t pods;
+    failure_t failure;
+    if (!side->selector || ctl_list(ctl, &pod_kind, "", side->pattern, NULL, &pods, &failure))
+        return;
+    for (size_t i = 0; i < pods.len; i++) {
+        const Meta__ObjectMeta *pod = object_meta_read(pods.at[i]);
+        if (pattern_matches(side->ns, pod->namespace_))
+            vec_push(&ctl->words, arena_printf(&ctl->arena, EXPERIMENT_PODS "%s/%s",
+                                               pod->namespace_, pod->name));
+    }
+}
+
+void chaos_pods_add_names(ctl_t *ctl) {
+    for (size_t i = ctl->words.len; i-- > 1;) {
+        experiment_target_t target;
+        why_t why;
+        if (!has_prefix(ctl->words.at[i], EXPERIMENT_PODS) ||
+            experiment_read_pods(&ctl->arena, ctl->words.at[i], "partition", &target, &why))
+            continue;
+        add_matches(ctl, &target.first);
+        if (target.is_link) add_matches(ctl, &target.second);
+    }
 }

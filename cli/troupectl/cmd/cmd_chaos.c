@@ -345,6 +345,7 @@ static int resume(ctl_t *ctl) {
     const bool has_started = switch_machines(ctl, "start", ctl->words.at + 1, ctl->words.len - 1, 0);
     if (has_started && had_no_master) return 0;
     if (ask_faults(ctl, &answer, &failure)) return refuse_failure(&failure);
+    chaos_pods_add_names(ctl);
     const Actor__Faults *faults = answer;
     const char **names = ARENA_ARRAY(&ctl->arena, const char *, faults->n_rules + 1);
     size_t len = 0;
@@ -409,7 +410,9 @@ static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
     }
     print_components(ctl, s);
     if (!s->n_errors) {
-        if (s->starttime) printf("\nNo client saw an error.\n");
+        bool has_failures = false;
+        for (size_t i = 0; i < s->n_availability; i++) has_failures |= s->availability[i]->failures > 0;
+        if (s->starttime && !has_failures) printf("\nNo client saw an error.\n");
         return;
     }
     printf("\n%-26s %8s  %s\n", "ERRORS SEEN BY", "COUNT", "MESSAGE");

@@ -51,6 +51,15 @@ static err_t find_side(arena_t *arena, const pod_strikes_view_t *view,
                          wanted->ns, wanted->pattern);
 }
 
+// The address of such a pod is that of its node, so a cut would hit all that comes from there.
+static err_t check_own_network(const pod_side_t *side, why_t *why) {
+    for (size_t i = 0; i < side->len; i++)
+        if (side->at[i]->spec && side->at[i]->spec->hostnetwork)
+            return why_set(why, ERR_BAD_REQUEST, "the pod %s has no network of its own",
+                           side->at[i]->metadata->name);
+    return ERR_OK;
+}
+
 static void add_peers(arena_t *arena, const pod_side_t *peers, Api__PodFault *fault) {
     fault->peers = ARENA_ARRAY(arena, const char *, ADDRESSES_PER_POD * peers->len);
     for (size_t i = 0; i < peers->len; i++) {
@@ -100,6 +109,8 @@ err_t pod_strikes_plan(arena_t *arena, const pod_strikes_view_t *view, pod_strik
         err = find_side(arena, view, &target.first, target.is_link || target.first.selector, &first,
                         why);
     if (!err && target.is_link) err = find_side(arena, view, &target.second, true, &second, why);
+    if (!err && target.is_link) err = check_own_network(&first, why);
+    if (!err) err = check_own_network(&second, why);
     if (err) return err;
     *ret_strikes = (pod_strikes_t){.at = ARENA_ARRAY(arena, pod_strike_t, first.len + second.len)};
     if (!target.is_link || view->rule->both_ways)

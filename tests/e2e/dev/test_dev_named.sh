@@ -35,7 +35,15 @@ kill_all
 dev -- true; user env TMPDIR="$CACHE" troupe dev -- true
 check "after a kill, the first command starts it again" dev --name sim
 check "with its objects, though other clusters have cleaned up" ctl get deployment web
-dev stop sim; : > "$CACHE/clusters/sim/options.json"
+dev save --name sim state > /dev/null; dev stop sim
+check_text "--from does not replace its objects" 'would replace its objects' "$(dev --name sim --from state)"
+mv "$CACHE/clusters/sim/master-1" "$CACHE/away"
+check_text "a missing store founds nothing" 'master-1 is missing' "$(dev start sim)"
+mv "$CACHE/away" "$CACHE/clusters/sim/master-1"
+folder=$(realpath "$CACHE/clusters/sim"); mv "$folder" "$CACHE/away"
+check_text "nor does a missing folder" 'named-dev-.* is missing' "$(dev --name sim)"
+mv "$CACHE/away" "$folder"
+: > "$CACHE/clusters/sim/options.json"
 check_text "a damaged record is named" 'options.json is damaged' "$(dev --name sim)"
 check "and deletes nothing" test -d "$CACHE/clusters/sim/master-1"
 check "delete removes a stopped cluster" dev delete sim
@@ -106,6 +114,11 @@ check "with all its processes" has_no_process
 check "it starts" dev start shop
 soon "its pod had time to end, and has its claim and its image" shows 'keptstopped' ctl exec p -- sh -c 'cat /v/file /v/end | tr -d "\n"'
 soon "its folder and its ports" fetch 30080
+dev stop shop > /dev/null &
+await 30 test -e "$CACHE/clusters/shop/stopping"
+check "a start waits for a stop" dev start shop
+wait $!
+soon "and then runs" fetch 30080
 kill_all
 mv src moved
 check_text "a missing folder is named" "$PWD/src: that is no folder" "$(dev start shop)"

@@ -23,7 +23,9 @@ check_text "a selector hits all its pods" 'Hit: pods/default/web-0, pods/default
 check "frozen pods do not answer" is_cut other-0 web
 check "others do" reaches other-0 db
 check_text "the fault is listed" 'pause .*pods/default/web-1' "$(ctl chaos list)"
-ctl chaos resume pods/default/web-0 pods/default/web-1 > /dev/null
+ctl chaos pause pods/default/app=web --for=100ms > /dev/null; wait_s 1
+check "the end of a second pause leaves the first" is_cut other-0 web
+ctl chaos resume pods/default/app=web > /dev/null
 soon "resume thaws them" reaches other-0 web
 ctl chaos partition pods/default/app=web:pods/default/app=db --for=1h > /dev/null
 check "a cut between two sets holds through a Service" is_cut web-0 db
@@ -65,6 +67,8 @@ check_text "a verdict has the availability beside it" "Passed \($url: [1-6][0-9]
 check_text "a gap can be forbidden" 'Failed .*had a gap of .* maxGap is 1s' "$(report gap "steadyState: [{type: HTTP, address: '$url', maxGap: 1s}], $frozen")"
 check_text "and availability be demanded" 'Failed .*minAvailability is 99' "$(report lossy "steadyState: [{type: HTTP, address: '$url', minAvailability: 99}],
     faults: [{action: drop, probability: 0.5, targets: [pods/default/app=web]}]")"
+check_text "time without a measure counts as a gap" 'Failed .*no master has measured .* maxGap is 1s' \
+    "$(report unmeasured "steadyState: [{type: HTTP, address: '$url', maxGap: 1s}], faults: [{action: pause, targets: [node/m1], at: 500ms, for: 3s}]")"
 check_text "a verdict without a URL says so" 'Passed \(no URL was measured\)' "$(report blind 'faults: [{action: partition, targets: ["pods/default/app=web:pods/default/app=db"]}]')"
 check_text "a fault after the duration fails it" 'Failed .*fault late would never be made' "$(report late 'faults: [{name: late, action: kill, targets: [scheduler], at: 9s}]')"
 check_text "a name in place of an address is refused" 'put a name into' "$(create named 'steadyState: [{type: HTTP, address: "http://web/"}]')"

@@ -47,8 +47,9 @@ function timeline(experiment) {
 }
 
 /** @param {Availability} one */
-const describeAvailability = ({ address, requests = 0, failures = 0, longestGapMillis = 0 }) =>
-    `${address}: ${percent(requests - failures, requests)} available, longest gap ${(longestGapMillis / 1000).toFixed(1)} s`;
+const describeAvailability = ({ address, requests = 0, failures = 0, longestGapMillis = 0, unmeasuredMillis = 0 }) =>
+    `${address}: ${percent(requests - failures, requests)} available, longest gap ${(longestGapMillis / 1000).toFixed(1)} s`
+    + (unmeasuredMillis ? `; no master has measured ${(unmeasuredMillis / 1000).toFixed(1)} s, which count as failed` : '');
 
 /** @param {ExperimentRow} experiment */
 function report(experiment) {

@@ -55,6 +55,9 @@ const char *experiment_print_availability(arena_t *arena,
         text_addf(&out, "%s%s: %.1f %% available, longest gap %.1f s", out.len ? "; " : "",
                   or_empty(one->address), floor(1000 * good / (double)one->requests) / 10,
                   (double)one->longestgapmillis / 1000);
+        if (one->unmeasuredmillis > 0)
+            text_addf(&out, "; no master has measured %.1f s, which count as failed",
+                      (double)one->unmeasuredmillis / 1000);
     }
     return out.len ? out.at : "no URL was measured";
 }

@@ -5,7 +5,7 @@
 // Sends a request every 100 ms; '.' is a good one.
 static availability_t sum_of(const char *results) {
     availability_t sum = {0};
-    for (int64_t i = 0; results[i]; i++) availability_add(&sum, 5000 + 100 * i, results[i] == '.');
+    for (int64_t i = 0; results[i]; i++) availability_add(&sum, 100 * i, results[i] == '.');
     return sum;
 }
 
@@ -15,6 +15,17 @@ Test(availability, a_gap_lasts_until_the_next_good_request)
     cr_expect_eq(sum_of(".x..").longest_gap_ms, 100);
     cr_expect_eq(sum_of("xxx.x.").longest_gap_ms, 300);
     cr_expect_eq(sum_of(".x.xxxxx").longest_gap_ms, 400, "a gap that has not ended counts");
+}
+
+Test(availability, time_without_requests_counts_as_failed)
+{
+    availability_t sum = sum_of("..x");
+    availability_add(&sum, 5200, true);
+    cr_expect_eq(sum.unmeasured_ms, 5000);
+    cr_expect_eq(sum.longest_gap_ms, 5000);
+    cr_expect(sum.requests == 53 && sum.failures == 50);
+    availability_add(&sum, 6200, true);
+    cr_expect_eq(sum.failures, 50, "a late request is no failure");
 }
 
 Test(availability, a_demand_holds_up_to_its_limit)

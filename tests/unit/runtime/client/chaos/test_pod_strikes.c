@@ -25,6 +25,7 @@ static const char *hit(Actor__FaultRule__Kind kind, const char *target, uint64_t
     const Core__Pod *pods[] = {pod_of("a", "web", 1, "Running"), pod_of("a", "web", 2, "Running"),
                                pod_of("a", "web", 3, "Pending"), pod_of("b", "web", 4, "Running"),
                                pod_of("a", "db", 5, "Running")};
+    build_into(&arena, (void *)pods[3], "spec.hostNetwork=true");
     const pod_strikes_view_t view = {
         .rule = &rule, .target = target, .pods = pods, .pods_len = LENGTH_OF(pods), .draw = draw};
     text_t names = {.arena = &arena};
@@ -67,4 +68,13 @@ Test(pod_strikes, each_side_of_a_cut_gets_the_addresses_of_the_other)
     rule.both_ways = false;
     cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__PARTITION, cut, 0), "db-5");
     cr_expect(strikes.at[0].order->fault->only_incoming);
+}
+
+Test(pod_strikes, a_cut_spares_the_address_of_a_node)
+{
+    const char *refusal = "the pod web-4 has no network of its own";
+    cr_expect_str_eq(hit(ACTOR__FAULT_RULE__KIND__DROP, "pods/b/app=web:pods/a/app=db", 0),
+                     refusal);
+    cr_expect_str_eq(hit(ACTOR__FAULT_RULE__KIND__DROP, "pods/a/app=db:pods/b/app=web", 0),
+                     refusal);
 }
