@@ -98,7 +98,7 @@ soon "without a master, a node port leads to another machine" fetch 30080
 check "a machine can still be unplugged" ctl chaos unplug node/node-2 --for=1s
 check "and the master be switched on" ctl chaos resume node/node-1
 soon "which works" ctl exec p -- true
-at troupe dev shell node-2 -- pkill -KILL -f '^[^ ]*troupe(:parent| (up|join|actor-process))'
+at troupe dev shell node-2 -- sh -c 'parent=$(cat /run/troupe/troupe.pid); kill -KILL "$parent" $(pgrep -P "$parent" -f actor-process)'
 await 30 prints_no_line '^kubelet/node-2' ctl get actors
 check "a machine whose Troupe has died can be rebooted" ctl chaos power-off node/node-2 --for=1s
 soon "and returns" shows kept ctl exec p -- cat /v/file
