@@ -39,9 +39,10 @@ static pid_t keeper_of(const char *link) {
     return lock_holder(lock, &pid, NULL) ? 0 : pid;
 }
 
-static err_t await_end(const char *name, const char *link, why_t *why) {
+// Another keeper may follow at once.
+static err_t await_end(const char *name, const char *link, pid_t pid, why_t *why) {
     const int64_t deadline_ms = clock_monotonic_ms() + END_WAIT_MS;
-    for (pid_t pid; (pid = keeper_of(link));)
+    while (pid && keeper_of(link) == pid)
         if (!wait_until(deadline_ms, POLL_MS))
             return why_set(why, ERR_TIMEOUT, "process %d of the cluster %s does not end", pid,
                            name);
@@ -143,7 +144,7 @@ err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_fol
                        dev_folder_cache(arena), target + strlen("../"), name);
     if (!dev_folder_is_kept(link)) return ERR_OK;
     const char *mark = arena_printf(arena, "%s/" STOPPING, link);
-    if (!fs_is_missing(mark)) err = await_end(name, link, why);
+    if (!fs_is_missing(mark)) err = await_end(name, link, keeper_of(link), why);
     if (!err) (void)unlink(mark);
     CLEANUP(free_charp) char *folder = realpath(link, NULL);
     *ret_folder = arena_strdup(arena, folder);
@@ -180,7 +181,7 @@ static err_t end_keeper(const char *name, const char *link, why_t *why) {
     CLEANUP(free_charp) char *mark = str_printf("%s/" STOPPING, link);
     if (pid) (void)!fs_write(mark, "", 0, NULL);
     if (keeper_of(link) == pid) pidfd_send_signal(keeper, SIGTERM, NULL, 0);
-    return await_end(name, link, why);
+    return await_end(name, link, pid, why);
 }
 
 err_t dev_names_stop(const char *name, why_t *why) {

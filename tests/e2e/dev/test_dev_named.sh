@@ -117,7 +117,7 @@ soon "its folder and its ports" fetch 30080
 dev stop shop > /dev/null &
 await 30 test -e "$CACHE/clusters/shop/stopping"
 check "a start waits for a stop" dev start shop
-wait $!
+wait $! || not_ok "the stop succeeds"
 soon "and then runs" fetch 30080
 kill_all
 mv src moved
