@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 enum { PROCS_MAX_BYTES = 32 << 20 }; // 2^22 process ids
-enum { PIDFDS_MAX = 256 };
+enum { PIDFDS_MAX = 256, CONTAINER_ID_LEN = 64 };
 
 // With cgroup v1 a frozen process does not exit. runc freezes a container while it sends signals.
 static void thaw(const char *dir) {
@@ -81,4 +81,26 @@ bool cgroup_remove(const char *path) {
     if (!host_has_cgroup_v2()) return remove_each(HOST_CGROUPS, path, remove_tree);
     CLEANUP(free_charp) char *dir = str_printf(HOST_CGROUPS "%s", path);
     return remove_tree(dir);
+}
+
+static bool is_unknown(const char *name, const char *const *known, size_t known_len) {
+    if (strlen(name) != CONTAINER_ID_LEN || name[strspn(name, "0123456789abcdef")]) return false;
+    for (size_t i = 0; i < known_len; i++)
+        if (streq(known[i], name)) return false;
+    return true;
+}
+
+// With cgroup v1, every container has a cgroup in the hierarchy of devices.
+bool cgroup_remove_unknown(const char *path, const char *const *known, size_t known_len) {
+    CLEANUP(free_charp)
+    char *dir = str_printf(HOST_CGROUPS "%s%s", host_has_cgroup_v2() ? "" : "/devices", path);
+    DIR *list = opendir(dir);
+    bool are_gone = true;
+    for (const struct dirent *e; list && (e = readdir(list));) {
+        if (e->d_type != DT_DIR || !is_unknown(e->d_name, known, known_len)) continue;
+        CLEANUP(free_charp) char *child = str_printf("%s/%s", path, e->d_name);
+        are_gone &= cgroup_remove(child);
+    }
+    if (list) closedir(list);
+    return are_gone;
 }

@@ -183,7 +183,11 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     host_t *self = actor_state(me);
     Node__HostRemove wanted = *(const Node__HostRemove *)body;
     const char *cgroup = wanted.n_cgroups ? wanted.cgroups[0] : "";
-    const Node__HostRemove cgroups = {.n_cgroups = wanted.n_cgroups, .cgroups = wanted.cgroups};
+    const Node__HostRemove cgroups = {.n_cgroups = wanted.n_cgroups,
+                                      .cgroups = wanted.cgroups,
+                                      .removes_only_unknown = wanted.removes_only_unknown,
+                                      .n_known_ids = wanted.n_known_ids,
+                                      .known_ids = wanted.known_ids};
     if (!host_remove(&cgroups, NULL, 0) && !is_given_up(me, cgroup)) {
         actor_fail(me, msg, ERR_CONFLICT, "the cgroup still has processes");
         return;

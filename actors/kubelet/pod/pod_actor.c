@@ -102,8 +102,11 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
         pod_files_sync(me); // labels and annotations may stand in files
         return;
     }
-    if (wish->fresh)
-        self->looked = true;
+    // The runtime may have lost a pod that has started before. A static pod has no status.
+    const Core__PodStatus *stored = self->pod ? self->pod->status : NULL;
+    self->looked = wish->fresh && (self->args->kubelet->simulated || (stored && !stored->starttime));
+    if (self->looked)
+        self->remains = POD_REMAINS_NONE;
     else
         pod_look(me);
 }
@@ -291,13 +294,16 @@ static void check_deadline(actor_t *me, const Core__PodStatus *told, pod_plan_t 
     settle_again(me);
 }
 
+static bool has_any_begun(Core__ContainerStatus *const *all, size_t len) {
+    for (size_t i = 0; i < len; i++)
+        if (all[i]->state && (all[i]->state->running || all[i]->state->terminated)) return true;
+    return false;
+}
+
 static bool has_begun(const Core__PodStatus *stored) {
     if (!streq(or_empty(stored->phase), "Pending")) return streq(or_empty(stored->phase), "Running");
-    for (size_t i = 0; i < stored->n_initcontainerstatuses; i++) {
-        const Core__ContainerState *state = stored->initcontainerstatuses[i]->state;
-        if (state && (state->running || state->terminated)) return true;
-    }
-    return false;
+    return has_any_begun(stored->initcontainerstatuses, stored->n_initcontainerstatuses) ||
+           has_any_begun(stored->containerstatuses, stored->n_containerstatuses);
 }
 
 // The runtime has lost a pod that has run, as when its damaged state was set aside.
@@ -387,8 +393,7 @@ static void settle(actor_t *me) {
     SUSPECT_MARK(pod_suspect(self->record));
     if (!self->pod || !self->stirred) return;
     if (pod_remains_is_checking(self) || is_reading_termination_message(self)) return;
-    if (self->sandboxes.len) self->remains = POD_REMAINS_UNCHECKED;
-    if (is_lost(self) && !pod_remains_clear_lost(me)) return;
+    if (!pod_remains_clear_unlisted(me)) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
     fail_if_lost(me);

@@ -257,7 +257,7 @@ typedef struct {
     size_t objects_bytes;              // ConfigMaps and Secrets only
     int64_t fetch_pause_ms;
     int64_t refresh_until_ms; // of pod_refresh_objects; 0: no new container waits
-    pod_remains_t remains;    // of the whole pod, since it last had a sandbox
+    pod_remains_t remains;    // of containers that the runtime does not list
     size_t steps_done;        // while a large pod is prepared by several messages
     VEC(pod_files_t) files;
     char *resolv_conf, *hosts; // the node's files; NULL: not read
@@ -432,9 +432,8 @@ void pod_grants_refused(actor_t *me, const char *why); // for the sandbox
 
 // ---- processes that the runtime has lost (pod_remains.c) ----------------------------------------
 void pod_remains_check(actor_t *me, size_t at); // the runtime reports it as ended, or has lost it
-// Call it while the runtime has no sandbox of a pod that has run. Returns false until nothing of the
-// pod runs, and its containers are reported.
-bool pod_remains_clear_lost(actor_t *me);
+// Returns false while the pod may have processes that the runtime does not list.
+bool pod_remains_clear_unlisted(actor_t *me);
 void pod_remains_removed(actor_t *me, const op_t *op);
 void pod_remains_failed(actor_t *me, const op_t *op, err_t err);
 void pod_remains_retry(actor_t *me, const op_t *pause);

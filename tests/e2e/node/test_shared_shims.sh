@@ -121,18 +121,26 @@ check "and nothing of it runs" eval '! process_of 7017'
 # ---- containerd forgets running pods -----------------------------------------------------------------------------
 database=$WORK/m1/data/containerd/io.containerd.metadata.v1.bolt/meta.db
 has_failed() { [ "$(ctl get pod "$1" -o jsonpath='{.status.phase}')" = Failed ]; }
+forget() {
+    local pid; pid=$(cut -d ' ' -f 1 "$WORK/m1/run/containerd.pid")
+    on m1 kill -STOP "$pid"; cp "$WORK/older.db" "$database"; on m1 kill -9 "$pid"
+}
 for number in 7020 7022; do
     cp "$database" "$WORK/older.db"
     run "never$number" $number '' 'restartPolicy: Never'; run "always$number" $((number + 1))
     await 30 is_ready "never$number"; await 30 is_ready "always$number"
-    former=$(process_of $((number + 1))) containerd=$(cut -d ' ' -f 1 "$WORK/m1/run/containerd.pid")
-    on m1 kill -STOP "$containerd"; cp "$WORK/older.db" "$database"; on m1 kill -9 "$containerd"
+    former=$(process_of $((number + 1))); forget
     [ $number = 7020 ] || kill_actors
     check "a forgotten pod with the policy Never fails ($number)" until_true 60 has_failed "never$number"
     check "when nothing of it runs" eval "! process_of $number"
     check "another one starts again" until_true 60 has_new_process $((number + 1)) "$former"
     check "and runs once" test "$(process_of $((number + 1)) | wc -l)" = 1
 done
+run renewed 7024; await 30 is_ready renewed; cp "$database" "$WORK/older.db"
+await 90 restarts 7024
+former=$(process_of 7024); forget; kill_actors
+check "a forgotten container of a known sandbox starts again" until_true 60 has_new_process 7024 "$former"
+check "and runs once" test "$(process_of 7024 | wc -l)" = 1
 
 # ---- no sharing --------------------------------------------------------------------------------------------------
 exec {trial}> "$WORK/m1/run/upgrade-trial"; flock "$trial"
