@@ -83,53 +83,53 @@ static void add_row(gateway_api_planner_t *p, map_t *keys, const char *key, cons
         vec_push(&p->plan.rows, ((gateway_api_row_t){.key = key, .value = value}));
 }
 
-static void add_listener_row(gateway_api_planner_t *p, const gateway_api_listener_t *l,
-                             const char *address, map_t *keys) {
+// Adds the rows of an owner. Its hostname is closed unless it serves.
+static void add_rows(gateway_api_planner_t *p, const gateway_api_listener_t *l, const char *address,
+                     map_t *keys) {
+    const char *site = arena_printf(p->arena, "%s:%d", address, l->port);
     const bool serves = l->is_open && !l->lacks_certificate;
-    add_row(p, keys, arena_printf(p->arena, "%s:%d|%s", address, l->port, l->host),
+    if (l->is_open || p->view->has_pool) add_row(p, keys, site, gateway_api_modes[l->mode].site);
+    add_row(p, keys, arena_printf(p->arena, "%s|%s", site, l->host),
             arena_printf(p->arena, "%s,%s", l->id,
                          serves ? gateway_api_modes[l->mode].name : "closed"));
 }
 
-static void open_site(gateway_api_planner_t *p, gateway_api_listener_t *l, const char *address,
-                      map_t *keys) {
-    const char *site = arena_printf(p->arena, "%s:%d", address, l->port);
-    l->is_open = true;
-    add_row(p, keys, site, gateway_api_modes[l->mode].site);
-    add_listener_row(p, l, address, keys);
+static bool may_open(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
+    const Core__Service *service = l->parent->gateway->service;
+    return l->is_accepted && service && load_balancer_is_of_gateway(service) &&
+           !service_ranges_of(&p->scratch, service).len;
 }
 
-// A listener is served only at a port that the load balancer has given to its Gateway.
-static void open_listener(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {
+static void place_on_nodes(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {
     const Core__Service *service = l->parent->gateway->service;
-    if (!service || !load_balancer_is_of_gateway(service) ||
-        service_ranges_of(&p->scratch, service).len)
-        return;
-    if (!p->view->has_pool) {
+    if (may_open(p, l)) {
         const Meta__Condition *state = load_balancer_condition(service);
-        if (load_balancer_shares_port(service, load_balancer_port_name(&p->scratch, l->port, "")))
-            open_site(p, l, "*", keys);
-        else if (state)
-            l->closed_cause = or_empty(state->message);
-        return;
+        l->is_open =
+            load_balancer_shares_port(service, load_balancer_port_name(&p->scratch, l->port, ""));
+        if (!l->is_open && state) l->closed_cause = or_empty(state->message);
     }
-    if (load_balancer_is_shared(service) || load_balancer_is_on_nodes(service)) return;
+    if (!l->parent->gateway->is_forbidden) add_rows(p, l, "*", keys);
+}
+
+static void place_at_addresses(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {
+    const Core__Service *service = l->parent->gateway->service;
+    if (!service || !load_balancer_is_of_gateway(service) || load_balancer_is_shared(service) ||
+        load_balancer_is_on_nodes(service))
+        return;
     bool has_port = false;
     for (size_t i = 0; i < service->spec->n_ports; i++)
         has_port |= service->spec->ports[i]->port == l->port;
     for (size_t i = 0; has_port && i < addresses_of(service)->n_ingress; i++) {
         ip_t ip = ip_parse(addresses_of(service)->ingress[i]->ip);
-        if (ip.family) open_site(p, l, ip_print(p->arena, ip), keys);
+        if (!ip.family) continue;
+        l->is_open = may_open(p, l);
+        add_rows(p, l, ip_print(p->arena, ip), keys);
     }
 }
 
-// On the nodes' addresses, a wider listener would get the hosts of a listener without a row.
+// A listener is served only at a port that the load balancer has given to its Gateway.
 void gateway_api_open_listeners(gateway_api_planner_t *p) {
     CLEANUP(map_done) map_t keys = {0};
-    for (size_t i = 0; i < p->plan.listeners.len; i++) {
-        gateway_api_listener_t *l = p->plan.listeners.at[i];
-        open_listener(p, l, &keys);
-        if (!l->is_open && !p->view->has_pool && !l->parent->gateway->is_forbidden)
-            add_listener_row(p, l, "*", &keys);
-    }
+    for (size_t i = 0; i < p->plan.owners.len; i++)
+        (p->view->has_pool ? place_at_addresses : place_on_nodes)(p, p->plan.owners.at[i], &keys);
 }

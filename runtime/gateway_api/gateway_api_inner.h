@@ -9,6 +9,7 @@
 
 // A request costs a lookup for each label of its host and each segment of its path, up to these.
 enum { GATEWAY_API_LABELS_MAX = 10, GATEWAY_API_SEGMENTS_MAX = 32 };
+enum { GATEWAY_API_LISTENERS_MAX = 64 }; // of one Gateway or ListenerSet
 
 typedef struct {
     arena_t *arena;
@@ -92,9 +93,13 @@ void gateway_api_add_ancestors(gateway_api_planner_t *p);
 gateway_api_allowed_t gateway_api_read_allowed(gateway_api_planner_t *p, const node_t *rule,
                                                const char *fallback);
 void gateway_api_read_addresses(gateway_api_planner_t *p, gateway_api_parent_t *gateway);
-// `claims` has the ports, hosts and ids of earlier listeners.
-void gateway_api_read_listeners(gateway_api_planner_t *p, gateway_api_parent_t *parent,
-                                map_t *claims);
+// Decides which ports and hostnames the parent owns, from nothing but the port, protocol and
+// hostname of its listeners. `claims` has those of older parents.
+void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent, map_t *claims);
+size_t gateway_api_count_claims(const gateway_api_parent_t *parent);
+// Decides which of its listeners are accepted. `ids` has those of earlier listeners.
+void gateway_api_accept_listeners(gateway_api_planner_t *p, gateway_api_parent_t *parent,
+                                  map_t *ids);
 // `modes` has a bit for the mode of each listener that the route is attached to.
 gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
                                            const node_t *spec, unsigned modes);

@@ -1,4 +1,6 @@
-// gateway_api_listeners - reads the listeners of a Gateway or ListenerSet, and finds conflicts.
+// gateway_api_listeners - decides which listener owns a port and hostname, and then which ones are
+// accepted. The first step ignores all that may refuse a listener or its parent in the second. So a
+// mistake in a Gateway closes its hosts, and never gives them to another Gateway.
 #include "runtime/api/codec/codec.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
 
@@ -32,14 +34,16 @@ gateway_api_allowed_t gateway_api_read_allowed(gateway_api_planner_t *p, const n
     return allowed;
 }
 
+static bool terminates(const node_t *spec) {
+    return streq(gateway_api_text(node_get(spec, "tls"), "mode", "Terminate"), "Terminate");
+}
+
 static gateway_api_mode_t mode_of(const node_t *spec) {
     const char *protocol = gateway_api_text(spec, "protocol", "");
-    bool terminates =
-        streq(gateway_api_text(node_get(spec, "tls"), "mode", "Terminate"), "Terminate");
     if (streq(protocol, "HTTP")) return GATEWAY_API_MODE_HTTP;
-    if (streq(protocol, "HTTPS") && terminates) return GATEWAY_API_MODE_HTTPS;
+    if (streq(protocol, "HTTPS")) return GATEWAY_API_MODE_HTTPS;
     if (streq(protocol, "TLS"))
-        return terminates ? GATEWAY_API_MODE_TERMINATE : GATEWAY_API_MODE_PASSTHROUGH;
+        return terminates(spec) ? GATEWAY_API_MODE_TERMINATE : GATEWAY_API_MODE_PASSTHROUGH;
     return streq(protocol, "TCP") ? GATEWAY_API_MODE_TCP : GATEWAY_API_MODE_NONE;
 }
 
@@ -105,32 +109,37 @@ static void read_port(gateway_api_planner_t *p, gateway_api_listener_t *l, int64
                          "port 80 of the nodes is for HTTP, and port 443 for HTTPS and TLS");
 }
 
-static void read_listener(gateway_api_planner_t *p, gateway_api_listener_t *l, const node_t *spec) {
-    const node_t *rule = node_get(spec, "allowedRoutes");
+static void read_claim(gateway_api_planner_t *p, gateway_api_listener_t *l, const node_t *spec) {
     const gateway_api_object_t *owner = &l->parent->object;
     l->name = gateway_api_text(spec, "name", "");
     l->mode = mode_of(spec);
     l->host = l->mode == GATEWAY_API_MODE_TCP ? "" : gateway_api_text(spec, "hostname", "");
-    l->allowed = gateway_api_read_allowed(p, rule, "Same");
     if (!l->mode)
         gateway_api_fail(p, &l->refusal, "UnsupportedProtocol",
                          "Troupe serves HTTP, HTTPS, TLS and TCP");
     read_port(p, l, gateway_api_number(spec, "port", 0));
     if (*l->host && !gateway_api_is_host(l->host))
         gateway_api_fail(p, &l->refusal, "UnsupportedValue", "the hostname is not valid");
-    if (gateway_api_has_members(node_get(spec, "tls"), "options"))
-        gateway_api_fail(p, &l->refusal, "UnsupportedValue", "Troupe has no tls.options");
     l->id = gateway_api_hash(p->arena, arena_printf(&p->scratch, "%d %s/%s %d %s", owner->kind,
                                                     owner->ns, owner->name, l->port, l->host));
+}
+
+static void read_settings(gateway_api_planner_t *p, gateway_api_listener_t *l, const node_t *spec) {
+    const node_t *rule = node_get(spec, "allowedRoutes");
+    l->allowed = gateway_api_read_allowed(p, rule, "Same");
+    if (l->mode == GATEWAY_API_MODE_HTTPS && !terminates(spec))
+        gateway_api_fail(p, &l->refusal, "UnsupportedProtocol", "HTTPS needs tls.mode Terminate");
+    if (gateway_api_has_members(node_get(spec, "tls"), "options"))
+        gateway_api_fail(p, &l->refusal, "UnsupportedValue", "Troupe has no tls.options");
     read_certificates(p, l, node_get(spec, "tls"));
     read_kinds(p, l, rule);
 }
 
-// ---- conflicts ----------------------------------------------------------------------------------
+// ---- claims -------------------------------------------------------------------------------------
 
 static void check_conflict(gateway_api_planner_t *p, gateway_api_listener_t *l,
                            const gateway_api_listener_t *other) {
-    if (!other || other == l || other->port != l->port || !other->mode) return;
+    if (!other || other == l || other->port != l->port || !other->is_owner) return;
     const gateway_api_object_t *owner = &other->parent->object;
     bool is_same_site = streq(gateway_api_modes[l->mode].site, gateway_api_modes[other->mode].site);
     if (is_same_site && !streq(l->host, other->host)) return;
@@ -160,51 +169,85 @@ static void check_wider(gateway_api_planner_t *p, gateway_api_listener_t *l, con
     }
 }
 
-// Listeners of one Gateway have no precedence over each other. Otherwise the earlier one wins.
-static void claim_ports(gateway_api_planner_t *p, gateway_api_parent_t *parent, map_t *claims) {
-    for (size_t i = 0; i < parent->listeners_len; i++) {
-        gateway_api_listener_t *l = &parent->listeners[i];
-        for (size_t k = 0; parent == parent->gateway && k < parent->listeners_len; k++)
-            check_conflict(p, l, &parent->listeners[k]);
-        const gateway_api_object_t *gateway = &parent->gateway->object;
-        const char *port = p->view->has_pool ? arena_printf(&p->scratch, "%s/%s %d", gateway->ns,
-                                                            gateway->name, l->port)
-                                             : arena_printf(&p->scratch, "%d", l->port);
-        const char *host = arena_printf(&p->scratch, "%s|%s", port, l->host);
-        check_conflict(p, l, map_get(claims, port));
-        check_conflict(p, l, map_get(claims, host));
-        check_wider(p, l, claims, port);
-        const char *own =
-            arena_printf(&p->scratch, "%s/%s:%d", gateway->ns, gateway->name, l->port);
-        if (!map_get(claims, own) && parent->gateway->ports_len == GATEWAY_API_PORTS_MAX)
-            gateway_api_fail(p, &l->refusal, "TooManyListeners", "a Gateway has at most %d ports",
-                             GATEWAY_API_PORTS_MAX);
-        // HAProxy would not start with two sockets of one name.
-        if (map_get(claims, l->id))
-            gateway_api_fail(p, &l->refusal, "UnsupportedValue",
-                             "an older listener has the same hash; rename the %s",
-                             gateway_api_names[parent->object.kind].name);
+static const char *port_key(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
+    const gateway_api_object_t *gateway = &l->parent->gateway->object;
+    return p->view->has_pool
+               ? arena_printf(&p->scratch, "%s/%s %d", gateway->ns, gateway->name, l->port)
+               : arena_printf(&p->scratch, "%d", l->port);
+}
+
+static const char *host_key(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
+    return arena_printf(&p->scratch, "%s|%s", port_key(p, l), l->host);
+}
+
+// The first owner on a port decides its protocol.
+static void add_owner(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *claims) {
+    gateway_api_parent_t *gateway = l->parent->gateway;
+    const char *own =
+        arena_printf(&p->scratch, "%s/%s:%d", gateway->object.ns, gateway->object.name, l->port);
+    l->is_owner = true;
+    l->is_in_service = map_get(claims, own) || gateway->ports_len < GATEWAY_API_PORTS_MAX;
+    if (l->is_in_service) gateway->ports_len += !map_put(claims, own, l);
+    if (!map_get(claims, port_key(p, l))) map_put(claims, port_key(p, l), l);
+    map_put(claims, host_key(p, l), l);
+    vec_push(&p->plan.owners, l);
+}
+
+// Listeners lose only to older parents. If two of one parent conflict, it still has both claims.
+void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent, map_t *claims) {
+    size_t len = 0;
+    parent->listeners =
+        ARENA_ARRAY(p->arena, gateway_api_listener_t, gateway_api_count_claims(parent) + 1);
+    GATEWAY_API_EACH(spec, parent->spec, "listeners") {
+        if (len == GATEWAY_API_LISTENERS_MAX) break;
+        gateway_api_listener_t *l = &parent->listeners[len++];
+        l->parent = parent;
+        read_claim(p, l, spec);
         if (l->refusal.reason) continue;
-        map_put(claims, l->id, l);
-        parent->gateway->ports_len += !map_put(claims, own, l);
-        map_put(claims, port, l);
-        map_put(claims, host, l);
-        l->number = p->plan.listeners.len;
-        vec_push(&p->plan.listeners, l);
+        check_conflict(p, l, map_get(claims, port_key(p, l)));
+        check_conflict(p, l, map_get(claims, host_key(p, l)));
+        check_wider(p, l, claims, port_key(p, l));
     }
+    for (size_t i = 0; i < len; i++)
+        if (!parent->listeners[i].refusal.reason) add_owner(p, &parent->listeners[i], claims);
+}
+
+size_t gateway_api_count_claims(const gateway_api_parent_t *parent) {
+    size_t len = 0;
+    GATEWAY_API_EACH(spec, parent->spec, "listeners") len += len < GATEWAY_API_LISTENERS_MAX;
+    return len;
+}
+
+// ---- accepting ----------------------------------------------------------------------------------
+
+// Listeners of a Gateway have no precedence over each other. In a ListenerSet the earlier one wins.
+static void accept_listener(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *ids) {
+    const gateway_api_parent_t *parent = l->parent;
+    const size_t rivals_len =
+        parent == parent->gateway ? parent->listeners_len : (size_t)(l - parent->listeners);
+    for (size_t k = 0; k < rivals_len; k++) check_conflict(p, l, &parent->listeners[k]);
+    if (!l->is_in_service)
+        gateway_api_fail(p, &l->refusal, "TooManyListeners", "a Gateway has at most %d ports",
+                         GATEWAY_API_PORTS_MAX);
+    // HAProxy would not start with two sockets of one name.
+    if (map_get(ids, l->id))
+        gateway_api_fail(p, &l->refusal, "UnsupportedValue",
+                         "an older listener has the same hash; rename the %s",
+                         gateway_api_names[parent->object.kind].name);
+    if (l->refusal.reason) return;
+    map_put(ids, l->id, l);
+    l->is_accepted = true;
+    l->number = p->plan.listeners.len;
+    vec_push(&p->plan.listeners, l);
 }
 
 // A ListenerSet needs a listener that can serve. A Gateway may wait for its certificates.
-void gateway_api_read_listeners(gateway_api_planner_t *p, gateway_api_parent_t *parent,
-                                map_t *claims) {
-    parent->listeners = ARENA_ARRAY(p->arena, gateway_api_listener_t,
-                                    node_len(node_get(parent->spec, "listeners")) + 1);
-    GATEWAY_API_EACH(spec, parent->spec, "listeners") {
-        gateway_api_listener_t *l = &parent->listeners[parent->listeners_len++];
-        l->parent = parent;
-        read_listener(p, l, spec);
-    }
-    claim_ports(p, parent, claims);
+void gateway_api_accept_listeners(gateway_api_planner_t *p, gateway_api_parent_t *parent,
+                                  map_t *ids) {
+    GATEWAY_API_EACH(spec, parent->spec, "listeners")
+        read_settings(p, &parent->listeners[parent->listeners_len++], spec);
+    for (size_t i = 0; i < parent->listeners_len; i++)
+        accept_listener(p, &parent->listeners[i], ids);
     bool is_set = parent != parent->gateway, has_valid = false;
     for (size_t i = 0; i < parent->listeners_len; i++)
         has_valid |= !parent->listeners[i].refusal.reason &&

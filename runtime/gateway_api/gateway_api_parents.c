@@ -1,7 +1,8 @@
 // gateway_api_parents - decides which classes, Gateways and ListenerSets are served.
 #include "runtime/gateway_api/gateway_api_inner.h"
 
-enum { LISTENERS_MAX = 64 };
+// A claim costs only a row of the table, so a parent beyond the other shares still has its claims.
+static const share_limit_t claims_limit = {.what = "hostnames and ports of listeners", .max = 5000};
 
 enum { COST_LISTENERS, COST_CERTIFICATES, COSTS };
 static const share_limit_t limits[COSTS] = {
@@ -37,6 +38,7 @@ static bool read_gateway(gateway_api_planner_t *p, gateway_api_parent_t *gateway
         gateway->refusal = class->refusal;
     }
     if (!gateway->gateway) return false;
+    gateway->is_admitted = true;
     if (node_get(node_get(spec, "infrastructure"), "parametersRef"))
         gateway_api_fail(p, &gateway->refusal, "InvalidParameters",
                          "Troupe has no parameters; remove infrastructure.parametersRef");
@@ -51,9 +53,14 @@ static bool read_gateway(gateway_api_planner_t *p, gateway_api_parent_t *gateway
 static bool read_set(gateway_api_planner_t *p, gateway_api_parent_t *set) {
     gateway_api_parent_t *gateway =
         gateway_api_find_parent(p, node_get(set->spec, "parentRef"), set->object.ns);
-    if (!gateway || gateway != gateway->gateway) return false;
+    if (!gateway || gateway != gateway->gateway) {
+        vec_push(&p->plan.other_sets, set->object);
+        return false;
+    }
     set->gateway = gateway;
-    if (!gateway_api_is_allowed(p, gateway->allowed, gateway->object.ns, set->object.ns))
+    set->is_admitted =
+        gateway_api_is_allowed(p, gateway->allowed, gateway->object.ns, set->object.ns);
+    if (!set->is_admitted)
         gateway_api_fail(p, &set->refusal, "NotAllowed",
                          "allowedListeners of the Gateway does not admit this namespace");
     return true;
@@ -69,9 +76,9 @@ static void add_parents(gateway_api_planner_t *p, gateway_api_kind_t kind) {
         if (!(kind == GATEWAY_API_GATEWAYS ? read_gateway(p, parent) : read_set(p, parent)))
             continue;
         if (!gateway_api_first(parent->spec, "listeners") ||
-            node_len(node_get(parent->spec, "listeners")) > LISTENERS_MAX)
+            node_len(node_get(parent->spec, "listeners")) > GATEWAY_API_LISTENERS_MAX)
             gateway_api_fail(p, &parent->refusal, "Invalid", "it must have 1 to %d listeners",
-                             LISTENERS_MAX);
+                             GATEWAY_API_LISTENERS_MAX);
         vec_push(&p->plan.parents, parent);
         map_put(&p->parents,
                 arena_printf(&p->scratch, "%s %s/%s", gateway_api_names[kind].name, all[i].ns,
@@ -117,21 +124,42 @@ static int claim_order(const void *left, const void *right) {
     return a < b ? -1 : 1;
 }
 
-void gateway_api_add_parents(gateway_api_planner_t *p) {
+// A ListenerSet claims in the name of its Gateway, so that must admit it and have claims itself.
+static void claim_by_age(gateway_api_planner_t *p, gateway_api_parent_t **const *by_age) {
     CLEANUP(map_done) map_t claims = {0};
+    const size_t len = p->plan.parents.len;
+    share_item_t *items = ARENA_ARRAY(&p->scratch, share_item_t, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        const gateway_api_parent_t *parent = *by_age[i];
+        items[i] = shares_item_of(object_meta_read(parent->object.message));
+        items[i].costs[0] = parent->is_admitted ? gateway_api_count_claims(parent) : 0;
+    }
+    shares_divide(items, len, &claims_limit, 1);
+    for (size_t i = 0; i < len; i++) {
+        gateway_api_parent_t *parent = *by_age[i];
+        if (items[i].exceeded)
+            gateway_api_fail_share(p, &parent->refusal, &items[i]);
+        else if (parent->is_admitted && (parent == parent->gateway || parent->gateway->listeners))
+            gateway_api_claim(p, parent, &claims);
+    }
+}
+
+void gateway_api_add_parents(gateway_api_planner_t *p) {
+    CLEANUP(map_done) map_t ids = {0};
     add_classes(p);
     add_parents(p, GATEWAY_API_GATEWAYS);
     add_parents(p, GATEWAY_API_SETS);
-    divide_shares(p);
     gateway_api_parent_t ***by_age =
         ARENA_ARRAY(&p->scratch, gateway_api_parent_t **, p->plan.parents.len + 1);
     for (size_t i = 0; i < p->plan.parents.len; i++) by_age[i] = &p->plan.parents.at[i];
     qsort(by_age, p->plan.parents.len, sizeof *by_age, claim_order);
+    claim_by_age(p, by_age);
+    divide_shares(p);
     for (size_t i = 0; i < p->plan.parents.len; i++) {
         gateway_api_parent_t *parent = *by_age[i];
         if (parent->gateway->refusal.reason)
             gateway_api_fail(p, &parent->refusal, "ParentNotAccepted",
                              "its Gateway is not accepted");
-        if (!parent->refusal.reason) gateway_api_read_listeners(p, parent, &claims);
+        if (!parent->refusal.reason) gateway_api_accept_listeners(p, parent, &ids);
     }
 }

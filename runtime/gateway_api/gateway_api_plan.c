@@ -139,6 +139,8 @@ gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *vi
 void gateway_api_plan_done(gateway_api_plan_t *plan) {
     vec_done(&plan->classes);
     vec_done(&plan->parents);
+    vec_done(&plan->other_sets);
+    vec_done(&plan->owners);
     vec_done(&plan->listeners);
     vec_done(&plan->routes);
     vec_done(&plan->policies);

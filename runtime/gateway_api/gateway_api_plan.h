@@ -78,6 +78,9 @@ typedef struct {
     const void *last_route; // so that a route counts once
     gateway_api_fault_t refusal, unresolved;
     bool lacks_certificate;
+    bool is_owner;            // of its port and hostname, whether or not it can serve them
+    bool is_accepted;         // it and its parent
+    bool is_in_service;       // its port is one of the Gateway's Service
     bool is_open;             // the nodes listen on its port
     const char *closed_cause; // why the load balancer does not give it that port; may be NULL
 } gateway_api_listener_t;
@@ -86,9 +89,10 @@ typedef struct {
 struct gateway_api_parent {
     gateway_api_object_t object;
     const node_t *spec;
-    gateway_api_parent_t *gateway; // itself, for a Gateway
-    gateway_api_listener_t *listeners;
-    size_t listeners_len;
+    gateway_api_parent_t *gateway;     // itself, for a Gateway
+    gateway_api_listener_t *listeners; // NULL: it may claim nothing
+    size_t listeners_len;              // 0 if it is refused for another cause than its listeners
+    bool is_admitted;                  // false for a ListenerSet that its Gateway does not allow
     gateway_api_fault_t refusal;
     // Only Gateways have the rest.
     gateway_api_fault_t unassigned;
@@ -128,7 +132,9 @@ typedef struct {
 typedef struct gateway_api_plan {
     VEC(gateway_api_result_t) classes;
     VEC(gateway_api_parent_t *) parents;     // Gateways, then ListenerSets; oldest first
-    VEC(gateway_api_listener_t *) listeners; // the accepted ones
+    VEC(gateway_api_object_t) other_sets;    // ListenerSets without a Gateway of Troupe's classes
+    VEC(gateway_api_listener_t *) owners;    // all that have won their claim, oldest first
+    VEC(gateway_api_listener_t *) listeners; // the accepted ones among these
     VEC(gateway_api_result_t) routes;        // also those of other controllers
     VEC(gateway_api_policy_t *) policies;
     VEC(ingress_upstream_t) backends;

@@ -228,6 +228,9 @@ static void note_statuses(controller_t *c, const gateway_api_plan_t *plan, const
     for (size_t i = 0; i < plan->parents.len; i++)
         note_status(c, &plan->parents.at[i]->object,
                     gateway_api_status_of_parent(&scratch, plan->parents.at[i], now));
+    for (size_t i = 0; i < plan->other_sets.len; i++)
+        note_status(c, &plan->other_sets.at[i],
+                    gateway_api_status_of_other_set(&scratch, &plan->other_sets.at[i], now));
     for (size_t i = 0; i < plan->routes.len + plan->policies.len; i++) {
         const gateway_api_result_t *one = i < plan->routes.len
                                               ? &plan->routes.at[i]
@@ -237,13 +240,16 @@ static void note_statuses(controller_t *c, const gateway_api_plan_t *plan, const
     }
 }
 
-// A Gateway that is no longer accepted keeps its Service, and so its address. A Service gets its
-// mark only when it is as the Gateway wants it.
-static void note_service(controller_t *c, const gateway_api_plan_t *plan,
-                         const gateway_api_parent_t *gateway, const char *now) {
+// On the nodes' addresses a refused Gateway has claims against others, so it needs its Service, to
+// which quotas apply. With a range it only keeps the Service that it has, and so its address.
+// A Service gets its mark only when it is as the Gateway wants it.
+static void note_service(controller_t *c, const gateway_api_view_t *view,
+                         const gateway_api_plan_t *plan, const gateway_api_parent_t *gateway,
+                         const char *now) {
     arena_t *arena = controller_arena(c);
     const char *ns = gateway->object.ns, *name = gateway->service_name;
-    const bool waits = gateway->refusal.reason || gateway->is_name_taken ||
+    const bool waits = !view->is_on || !gateway->ports_len || gateway->is_name_taken ||
+                       (gateway->refusal.reason && view->has_pool) ||
                        object_meta_read(gateway->object.message)->deletiontimestamp;
     const char *json = waits ? NULL : gateway_api_status_service(arena, plan, gateway);
     if (waits || json)
@@ -253,14 +259,15 @@ static void note_service(controller_t *c, const gateway_api_plan_t *plan,
 }
 
 // The garbage collector deletes the Service of a deleted Gateway.
-static void note_services(controller_t *c, const gateway_api_plan_t *plan, const char *now) {
+static void note_services(controller_t *c, const gateway_api_view_t *view,
+                          const gateway_api_plan_t *plan, const char *now) {
     CLEANUP(map_done) map_t own = {0};
     for (size_t i = 0; i < plan->parents.len; i++) {
         const gateway_api_parent_t *gateway = plan->parents.at[i];
         const Meta__ObjectMeta *meta = object_meta_read(gateway->object.message);
         if (gateway != gateway->gateway) continue;
         map_put(&own, or_empty(meta->uid), &own);
-        note_service(c, plan, gateway, now);
+        note_service(c, view, plan, gateway, now);
     }
     const kind_t *kind = find_kind(c, GATEWAY_API_GATEWAYS);
     records_t all = controller_by(c, SERVICES, load_balancer_index, LOAD_BALANCER_INDEX_KEY);
@@ -297,7 +304,7 @@ static node_t *wanted_data(controller_t *c, const gateway_api_view_t *view,
             publish(c, data, GATEWAY_API_VERSION, gateway_api_names[k].plural,
                     find_kind(c, k)->version);
     for (size_t i = 0; i < plan->parents.len; i++)
-        if (plan->parents.at[i]->is_forbidden && plan->parents.at[i]->listeners_len)
+        if (plan->parents.at[i]->is_forbidden && plan->parents.at[i]->listeners)
             publish(c, data, GATEWAY_API_FORBIDDEN,
                     object_meta_read(plan->parents.at[i]->object.message)->uid, "true");
     for (size_t i = 0; i < plan->policies.len; i++)
@@ -355,7 +362,7 @@ static void sync_all(controller_t *c) {
     note_map(c, &view, &plan);
     char now[TIME_TEXT_MAX];
     rfc3339_print(actor_wall_ms(controller_actor(c)) / 1000, 0, 0, now);
-    note_services(c, &plan, now);
+    note_services(c, &view, &plan, now);
     note_statuses(c, &plan, now);
     forget_unused(self);
     controller_rest(c, CONTROLLER_REST_MS + (int64_t)plan.routes.len / ROUTES_PER_REST_MS);

@@ -6,6 +6,8 @@
 #include "runtime/client/load_balancer.h"
 
 #define HASH_KEY "troupe.io/gateway-hash"
+// The status of a ListenerSet has no field for its controller, so a message names it.
+#define SET_MARK "accepted by " GATEWAY_API_CONTROLLER
 enum { ADDRESSES_MAX = 16 };
 
 // Sorted, as the specification asks. They need no more than HAProxy 2.6.
@@ -161,6 +163,8 @@ const char *gateway_api_status_of_parent(arena_t *arena, const gateway_api_paren
     for (size_t i = 0; i < parent->listeners_len && !accepted.reason; i++)
         if (parent->listeners[i].refusal.reason)
             accepted = (gateway_api_fault_t){"ListenersNotValid", "some listeners are not valid"};
+    if (is_set && !parent->refusal.reason)
+        accepted.message = accepted.reason ? SET_MARK "; some listeners are not valid" : SET_MARK;
     if (!is_set && parent->refusal.reason) idle.reason = "Invalid";
     if (is_set && !parent->refusal.reason && idle.reason) idle.reason = "Pending";
     json_addf(&w.out, "'conditions':[");
@@ -171,6 +175,22 @@ const char *gateway_api_status_of_parent(arena_t *arena, const gateway_api_paren
     for (size_t i = 0; i < parent->listeners_len; i++) add_listener(&w, &parent->listeners[i]);
     json_addf(&w.out, "]");
     if (!is_set) add_addresses(&w, parent);
+    return patch_if_changed(&w);
+}
+
+const char *gateway_api_status_of_other_set(arena_t *arena, const gateway_api_object_t *set,
+                                            const char *now) {
+    static const gateway_api_fault_t fault = {"ParentNotAccepted",
+                                              "its Gateway does not exist, or has another class"};
+    if (!strstr(or_empty(((const Custom__Object *)set->message)->content), SET_MARK)) return NULL;
+    gateway_api_writer_t w = begin(arena, set, now);
+    const node_t *accepted = find_named(w.old, "conditions", "type", "Accepted");
+    if (!has_prefix(or_empty(node_get_str(accepted, "message")), SET_MARK)) return NULL;
+    json_addf(&w.out, "'conditions':[");
+    add_check(&w, "Accepted", fault);
+    add_check(&w, "Programmed", fault);
+    end_conditions(&w);
+    json_addf(&w.out, ",'listeners':[]");
     return patch_if_changed(&w);
 }
 
@@ -243,9 +263,10 @@ static bool add_ports(text_t *out, const gateway_api_plan_t *plan,
                       const gateway_api_parent_t *gateway) {
     const Core__ServiceSpec *now = gateway->service ? gateway->service->spec : NULL;
     CLEANUP(imap_done) imap_t ports = {0};
-    for (size_t i = 0; i < plan->listeners.len; i++) {
-        const gateway_api_listener_t *l = plan->listeners.at[i];
-        if (l->parent->gateway == gateway && !imap_put(&ports, (uint64_t)l->port, &ports))
+    for (size_t i = 0; i < plan->owners.len; i++) {
+        const gateway_api_listener_t *l = plan->owners.at[i];
+        if (l->parent->gateway == gateway && l->is_in_service &&
+            !imap_put(&ports, (uint64_t)l->port, &ports))
             json_addf(out, ",{'name':'port-%d','port':%d}", l->port, l->port);
     }
     bool is_same = now && now->n_ports == imap_len(&ports);

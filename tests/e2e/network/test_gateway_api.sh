@@ -120,12 +120,18 @@ sleep 1 # ages are in seconds
 put Gateway named 'gatewayClassName: troupe, listeners: [{name: a, port: 8092, protocol: HTTP, hostname: named}]'
 route named "{$(to 8001)}" named
 soon "and keeps no other Gateway from a host" '^8001 ' fetch http://named:8092/
-ctl -n poor delete gateway all > /dev/null
+put Gateway 'refused, namespace: poor' 'gatewayClassName: troupe, tls: {frontend: {}}, listeners: [{name: a, port: 8093, protocol: HTTP}]'
+soon "the quota applies to a refused Gateway, too" 'refused-troupe cannot be written' ctl -n poor get events
+ctl -n poor delete gateway all refused > /dev/null
 put Gateway wide 'gatewayClassName: troupe, listeners: [{name: a, port: 8092, protocol: HTTP}]'
 put HTTPRoute wide "parentRefs: [{name: wide}], rules: [{$(to 8002)}]"
 await 15 is '^8002 ' fetch http://any:8092/
 ctl patch service named-troupe -p '{"spec":{"loadBalancerSourceRanges":["10.9.0.0/16"]}}' > /dev/null
 soon "a wider listener does not get the host of a closed one" ' 404$' fetch http://named:8092/
+ctl patch service named-troupe -p '{"spec":{"loadBalancerSourceRanges":null}}' > /dev/null
+await 15 is '^8001 ' fetch http://named:8092/
+ctl patch gateway named --type=merge -p '{"spec":{"tls":{"frontend":{}}}}' > /dev/null
+soon "nor that of a Gateway that is refused later" ' 404$' fetch http://named:8092/
 ctl delete gateway/named gateway/wide httproute/named httproute/wide > /dev/null
 await 15 is '^0$' on w1 sh -c 'ss -ltn | grep -c ":8092 "'
 

@@ -215,6 +215,68 @@ Test(gateway_api_plan, a_listener_without_its_service_keeps_its_hosts_closed)
     cr_expect(has_suffix(plan.rows.at[0].value, ",closed"));
 }
 
+// `yaml` has an owner of shop on port 80 that cannot serve it.
+static void expect_closed(const char *yaml) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan =
+        rig_plan(&arena,
+                 arena_printf(&arena, CLASS "%s" FOREIGN("rival", LISTENER("x", "hostname: shop")),
+                              yaml));
+    const char *row = "", *reason = "";
+    for (size_t i = 0; i < plan.rows.len; i++)
+        if (streq(plan.rows.at[i].key, "*:80|shop")) row = plan.rows.at[i].value;
+    for (size_t i = 0; i < plan.parents.len; i++)
+        if (streq(plan.parents.at[i]->object.name, "rival"))
+            reason = or_empty(plan.parents.at[i]->listeners[0].refusal.reason);
+    cr_expect(has_suffix(row, ",closed") && has_suffix(reason, "Conflict"), "%.300s", yaml);
+}
+
+#define SHOP LISTENER("a", "hostname: shop")
+#define SHOP_SET                                \
+    GATEWAY_API_OBJECT("ListenerSet", "d", "s", \
+                       "spec: {parentRef: {name: g}, listeners: [" SHOP "]}")
+
+Test(gateway_api_plan, an_owner_that_cannot_serve_keeps_its_hosts_closed)
+{
+    expect_closed(GATEWAY("g", SHOP, "tls: {frontend: {}}"));
+    expect_closed(GATEWAY("g", SHOP, "infrastructure: {parametersRef: {}}"));
+    expect_closed(GATEWAY("g", SHOP, "addresses: [{type: Hostname}]"));
+    expect_closed(GATEWAY("g", LISTENER("a", "hostname: shop, tls: {options: {a: b}}"), ""));
+    expect_closed(GATEWAY("g", SHOP SHOP, ""));
+    expect_closed(GATEWAY("g", LISTENER("b", "hostname: b"),
+                          "tls: {frontend: {}}, allowedListeners: {namespaces: {from: Same}}")
+                      SHOP_SET);
+    CLEANUP(text_done) text_t yaml = TEXT_HEAP;
+    for (int i = 0; i < 1000; i++)
+        text_addf(&yaml, GATEWAY("g%d", LISTENER("a", "hostname: h%d"), ""), i, i);
+    text_add(&yaml, GATEWAY("g", SHOP, ""));
+    expect_closed(yaml.at);
+}
+
+Test(gateway_api_plan, a_listener_set_that_is_not_admitted_claims_nothing)
+{
+    expect_plan(CLASS GATEWAY("g", LISTENER("b", "hostname: b"), "")
+                    SHOP_SET FOREIGN("h", LISTENER("x", "hostname: shop")),
+                "s NotAllowed\n");
+}
+
+Test(gateway_api_plan, claims_have_shares)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t yaml = {.arena = &arena};
+    text_add(&yaml, CLASS);
+    for (int i = 0; i < 100; i++) {
+        text_t listeners = {.arena = &arena};
+        for (int k = 0; k < 60; k++) text_addf(&listeners, LISTENER("a", "hostname: h%d-%d"), i, k);
+        text_addf(&yaml, FOREIGN("h%d", "%s"), i, listeners.at);
+    }
+    text_add(&yaml, GATEWAY("g", SHOP, ""));
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan(&arena, yaml.at);
+    cr_expect_eq(plan.owners.len, 83 * 60 + 1);
+    cr_expect(plan.parents.at[100]->listeners[0].is_open);
+}
+
 Test(gateway_api_plan, a_gateway_that_gets_no_service_claims_no_host)
 {
     CLEANUP(arena_done) arena_t arena = {0};
@@ -238,7 +300,7 @@ Test(gateway_api_plan, a_listener_whose_id_is_taken_is_refused)
     gateway_api_parent_t *gateway = plan.parents.at[0];
     map_put(&claims, gateway->listeners[0].id, gateway);
     gateway->listeners_len = 0;
-    gateway_api_read_listeners(&p, gateway, &claims);
+    gateway_api_accept_listeners(&p, gateway, &claims);
     cr_expect_str_eq(gateway->listeners[0].refusal.reason, "UnsupportedValue");
     arena_done(&p.scratch);
 }

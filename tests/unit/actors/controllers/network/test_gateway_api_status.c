@@ -68,3 +68,32 @@ Test(gateway_api_status, a_gateway_is_programmed_when_its_service_has_an_address
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+// `status` is a patch, or "{}".
+static const char *set_patch(arena_t *arena, const char *gateway, const char *status) {
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan =
+        rig_plan(arena,
+                 arena_printf(arena,
+                              CLASS
+                              "%s" GATEWAY_API_OBJECT("ListenerSet", "d", "s",
+                                                      "spec: {parentRef: {name: g}, listeners: "
+                                                      "[" LISTENER("b", "hostname: b") "]}, %.*s"),
+                              gateway, (int)strlen(status) - 2, status + 1));
+    return *gateway ? gateway_api_status_of_parent(arena, plan.parents.at[1], "t")
+                    : gateway_api_status_of_other_set(arena, &plan.other_sets.at[0], "t");
+}
+
+Test(gateway_api_status, a_listener_set_is_not_accepted_after_its_gateway_has_gone)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *served =
+        set_patch(&arena,
+                  GATEWAY("g", LISTENER("a", ""), "allowedListeners: {namespaces: {from: Same}}"),
+                  "{}");
+    const char *alone = set_patch(&arena, "", served);
+    cr_assert(alone && strstr(alone, CONDITION("Accepted", "False", "ParentNotAccepted")));
+    cr_expect_null(set_patch(&arena, "", alone));
+    cr_expect_null(
+        set_patch(&arena, "", "{status: {conditions: [{type: Accepted, status: 'True'}]}}"));
+}
