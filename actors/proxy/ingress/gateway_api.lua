@@ -4,6 +4,7 @@
 -- (runtime/gateway_api/gateway_api_plan.h), which changes without a reload.
 local rows = Map.new(TABLE, Map._str)
 local LABELS_MAX, SEGMENTS_MAX, REQUEST_MAX_BYTES = 10, 32, 256 << 10
+local ID_LEN = 16 -- only the socket of a listener has a name of this length
 
 -- A long value ends with the key of its rest.
 local function get(key)
@@ -69,10 +70,16 @@ local function choose_stream(id, hosts)
   end
 end
 
+-- Returns the wildcard by which an Ingress may have the name, or the name if a Gateway has exactly it.
+local function ingress_wildcard(hosts)
+  return #hosts > 2 and not get('443|' .. hosts[1]) and hosts[2] or hosts[1]
+end
+
+local function is_named(name, wildcard) return get('named|' .. name) or get('named|' .. wildcard) end
+
 -- No listener takes a host of an Ingress. One of HTTPS may lend it a certificate.
 local function is_of_ingress(name, wildcard, mode)
-  return (get('named|' .. name) or get('named|' .. wildcard)) and
-    (mode ~= 'https' or get('ingress|' .. wildcard))
+  return is_named(name, wildcard) and (mode ~= 'https' or get('ingress|' .. wildcard))
 end
 
 -- Returns nil while it needs the name from the TLS handshake.
@@ -84,7 +91,7 @@ local function choose_connection(txn, has_hello)
   if kind == 'tls' and not has_hello then return end
   local hosts = hosts_of(has_hello and (txn.f:req_ssl_sni() or ''):lower() or '')
   local name, is_shared = hosts[1], site == '*:443'
-  local wildcard = #hosts > 2 and not get('443|' .. name) and hosts[2] or name
+  local wildcard = ingress_wildcard(hosts)
   local id, mode = find_listener(site, hosts, {[name] = is_shared, [wildcard] = is_shared})
   if not id or mode == 'closed' or is_shared and is_of_ingress(name, wildcard, mode) then return other end
   if mode == 'https' then return id end
@@ -280,17 +287,28 @@ local function answer(r, status)
   r.txn:done(reply)
 end
 
--- Returns without a backend if no rule matches.
+-- Returns without a backend if no rule matches. A request on the TLS connection of a listener is for
+-- that listener alone, unless it also has a host of an Ingress. Then the first call only sets
+-- `req.is_lent`, and the request is looked up like one on a connection of the Ingresses.
 local function route(txn)
   local address, port, socket = txn:get_var('req.place'):match('^(.*):(%d+)|(.*)')
   local host = txn:get_var('req.host') or ''
-  if #host > 253 then return txn:done(txn:reply({status = 400})) end
-  local hosts = hosts_of(host)
-  local id, mode, hostname = find_listener(find_site(address, port), hosts, {})
-  if mode == 'closed' and hostname ~= '' then return txn:done(txn:reply({status = 404})) end
-  if mode ~= 'http' and mode ~= 'https' then return end
+  local function refuse(status) txn:done(txn:reply({status = status})) end
+  if #host > 253 then return refuse(400) end
+  local hosts, site = hosts_of(host), find_site(address, port)
+  local id, mode, hostname = find_listener(site, hosts, {})
+  local is_shared = site == '*:443' and get('named|')
+  local has_ingress = is_shared and host ~= '' and is_named(host, ingress_wildcard(hosts))
+  if #socket == ID_LEN and not txn:get_var('req.is_lent') then
+    if id ~= socket then return refuse((id or is_shared) and 421 or 404) end
+    if has_ingress then return assert(txn:set_var('req.is_lent', 1)) end
+  end
+  if mode ~= 'http' and mode ~= 'https' then
+    if not id or hostname == '' then return end
+    if mode == 'closed' then return refuse(404) end
+    return not has_ingress and refuse(421)
+  end
   local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}
-  if #socket == #id and socket ~= id then return answer(r, 421) end
   if not find_rule(r, id, hosts) then return end
   if r.is_fenced then return answer(r, r.failure or 500) end
   if r.is_preflight or r.status then return answer(r, r.is_preflight and 204 or r.status) end

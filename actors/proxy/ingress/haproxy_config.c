@@ -466,7 +466,8 @@ static void add_gateway_lookup(text_t *out, const char *condition) {
 }
 
 // On the nodes' ports 80 and 443, exact hosts go first, and Ingresses without a host last.
-// Otherwise Ingresses go before Gateways. Any other site has no Ingresses.
+// Otherwise Ingresses go before Gateways. Any other site has no Ingresses, nor has the TLS
+// connection of a listener, unless the script finds that it lends its certificate.
 static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     static const char *const hosts[] = {"var(req.host),concat(|",
                                         "var(req.host),field(2,.,0),concat(!", "str(|),concat("};
@@ -483,11 +484,13 @@ static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_p
                   "  acl of_gateway var(req.place),field(1,|),map_str(%s/" HAPROXY_TABLE
                   ") -m found\n"
                   "  acl of_gateway var(req.place) -m reg :(?!80[|]|443[|])[0-9]+[|]\n"
+                  "  acl of_gateway var(req.place) -m reg [|][0-9a-f]{16}$\n"
                   "  acl is_exact var(req.place),field(1,|),field(-1,:),concat(|,req.host),"
                   "map_str(%s/" HAPROXY_TABLE ") -m found\n",
                   host->folder, host->folder);
         add_gateway_lookup(out, " of_gateway");
-        text_add(out, "  http-request deny deny_status 404 if !routed of_gateway\n");
+        text_add(out, "  http-request deny deny_status 404 if !routed of_gateway"
+                      " !{ var(req.is_lent) -m found }\n");
     }
     for (size_t i = 0; i < LENGTH_OF(hosts); i++) {
         if (plan->gateways && i) add_gateway_lookup(out, i == 1 ? " is_exact" : " !is_exact");
