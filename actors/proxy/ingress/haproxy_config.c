@@ -294,6 +294,77 @@ static void add_forwarded(text_t *out, const ingress_settings_t *settings, bool 
                   "  http-request set-var(txn.client) req.hdr_ip(x-real-ip)\n");
 }
 
+// ---- shares -------------------------------------------------------------------------------------
+// HAProxy's limits for connections and file descriptors are those of the process, so all frontends
+// use one count of each. A client takes, beside one file descriptor for each request in progress:
+//
+//     frontends              connections   file descriptors
+//     ingress                1             1
+//     ports, ingress         2             3
+//     ports, terminated      2             4
+//     ports alone            2             3      it may still be passed on
+//
+// The table of "ingress" counts the connections of each address, the requests of each namespace,
+// all requests under the key "*", and the connections from "ports" to "ingress" under "+".
+
+// Sets `sess.connections` and `sess.fds`. Each listening socket takes a file descriptor, and
+// HAProxy accepts half a connection less for it.
+static void add_usage(text_t *out, const ingress_plan_t *plan, const char *rule) {
+    if (!plan->gateways)
+        return text_addf(out,
+                         "  %s set-var(sess.connections) fe_conn\n"
+                         "  %s set-var(sess.fds) str(*),table_conn_cur,add(sess.connections)\n",
+                         rule, rule);
+    CLEANUP(imap_done) imap_t ports = haproxy_config_ports(plan);
+    size_t sockets = 2 * imap_len(&ports);
+    for (size_t i = 0; i < plan->gateways->listeners.len; i++)
+        sockets += gateway_api_has_certificates(plan->gateways->listeners.at[i]);
+    const char *const steps[] = {
+        "ports) fe_conn(ports)",
+        "ended) fe_conn(terminated)",
+        "alone) str(+),table_conn_cur(ingress),add(sess.ended),neg,add(sess.ports)",
+        "alone) int(0) if { var(sess.alone) -m int lt 0 }",
+        arena_printf(out->arena,
+                     "connections) fe_conn(ingress),add(sess.ports),add(sess.ended),"
+                     "add(sess.alone),add(%zu)",
+                     sockets / 2),
+        arena_printf(out->arena,
+                     "fds) str(*),table_conn_cur(ingress),add(sess.connections),add(sess.ports),"
+                     "add(sess.ended),add(%zu)",
+                     sockets / 2),
+    };
+    for (size_t i = 0; i < LENGTH_OF(steps); i++)
+        text_addf(out, "  %s set-var(sess.%s\n", rule, steps[i]);
+}
+
+// Every frontend with a port has these rules. A connection of HAProxy itself has no `src` yet.
+static void add_address_share(text_t *out, const ingress_plan_t *plan) {
+    text_add(out, "  tcp-request connection track-sc0 src table ingress\n");
+    add_usage(out, plan, "tcp-request connection");
+    text_addf(out,
+              "  acl is_full var(sess.connections) -m int gt %d\n"
+              "  acl is_full var(sess.fds) -m int gt %d\n"
+              "  tcp-request connection reject if is_full { sc0_conn_cur gt %d } !trusted\n",
+              FDS_UNSHARED / 2, FDS_UNSHARED, CONNECTIONS_PER_ADDRESS);
+}
+
+static void add_shares(text_t *out, const ingress_plan_t *plan) {
+    text_addf(out, "  stick-table type string len 64 size %d expire 1s store conn_cur\n",
+              2 * FDS_MAX);
+    add_address_share(out, plan);
+    if (plan->gateways)
+        text_add(out,
+                 "  tcp-request connection track-sc0 str(+) if !{ src -m found } !passed_on\n");
+    text_add(out, "  http-request track-sc1 str(*)\n"
+                  "  http-request track-sc2 var(req.route),field(1,_)\n");
+    add_usage(out, plan, "http-request");
+    // A backend's name begins with its namespace. That gets more while it holds less than is free.
+    text_addf(out,
+              "  http-request deny deny_status 503 if { var(sess.fds) -m int gt %d }"
+              " { sc2_conn_cur,add(sess.fds) gt %d }\n",
+              FDS_UNSHARED, FDS_FOR_REQUESTS);
+}
+
 // ---- the ports of Gateways ----------------------------------------------------------------------
 // A port with only HTTP belongs to the frontend "ingress". Any other one belongs to "ports", which
 // passes each connection to a backend, or to a socket of HAProxy itself:
@@ -362,8 +433,7 @@ static void add_inner_backend(text_t *out, const char *name) {
     text_addf(out, "backend %s\n  mode tcp\n  server own unix@/%s send-proxy-v2\n", name, name);
 }
 
-// A frontend needs a socket, also while no listener uses it. A connection that is passed on takes
-// three file descriptors, so one address gets its share earlier than in add_shares.
+// A frontend needs a socket, also while no listener uses it.
 static void add_streams(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     static const char choice[] = "  tcp-request content reject unless { var(txn.to) -m found }\n"
                                  "  use_backend %[var(txn.to)]\n";
@@ -372,17 +442,16 @@ static void add_streams(text_t *out, const haproxy_host_t *host, const ingress_p
     add_socket(out, host, "ports");
     text_add(out, "\n");
     add_trusted(out, &host->settings);
+    text_add(out, "\n");
+    add_address_share(out, plan);
     text_addf(out,
-              "\n  tcp-request connection track-sc0 src table ingress\n"
-              "  tcp-request connection reject if { sc0_conn_cur gt %d } { fe_conn gt %d }"
-              " !trusted\n"
               "  tcp-request inspect-delay 30s\n"
               "  tcp-request content lua.connection\n"
               "  tcp-request content accept if { var(txn.to) -m found }\n"
               "  tcp-request content reject unless { req.ssl_hello_type 1 }\n"
               "  tcp-request content lua.hello\n"
               "%sfrontend terminated\n  mode tcp\n",
-              CONNECTIONS_PER_ADDRESS, FDS_UNSHARED / 4, choice);
+              choice);
     add_terminators(out, host, plan, GATEWAY_API_MODE_TERMINATE);
     add_socket(out, host, "terminated");
     text_addf(out,
@@ -432,29 +501,6 @@ static void add_listeners(text_t *out, const haproxy_host_t *host, const ingress
         out,
         "  http-response set-header Server troupe unless { res.hdr(server) -m found }\n"
         "  http-request set-var(req.route) str(successor) if { stopping } { fc_http_major 1 }\n");
-}
-
-// Each client connection and each request in progress needs a file descriptor. One table counts the
-// connections of each address, the requests of each namespace, and all requests under the key "*".
-static void add_shares(text_t *out) {
-    text_addf(
-        out,
-        "  stick-table type string len 64 size %d expire 1s store conn_cur\n"
-        "  tcp-request connection track-sc0 src\n"
-        "  tcp-request connection set-var(sess.requests) str(*),table_conn_cur\n"
-        "  tcp-request connection reject if { sc0_conn_cur gt %d } { fe_conn gt %d } !trusted ||"
-        " !trusted { sc0_conn_cur gt %d } { fe_conn,add(sess.requests) gt %d }\n",
-        2 * FDS_MAX, CONNECTIONS_PER_ADDRESS, FDS_UNSHARED / 2, CONNECTIONS_PER_ADDRESS,
-        FDS_UNSHARED);
-    // A backend's name begins with its namespace. That gets more while it holds less than is free.
-    text_addf(out,
-              "  http-request track-sc1 str(*)\n"
-              "  http-request track-sc2 var(req.route),field(1,_)\n"
-              "  http-request set-var(req.clients) fe_conn\n"
-              "  http-request set-var(req.fds) sc1_conn_cur,add(req.clients)\n"
-              "  http-request deny deny_status 503 if { var(req.fds) -m int gt %d }"
-              " { sc2_conn_cur,add(req.fds) gt %d }\n",
-              FDS_UNSHARED, FDS_FOR_REQUESTS);
 }
 
 static void add_gateway_lookup(text_t *out, const char *condition) {
@@ -531,7 +577,7 @@ static void add_routing(text_t *out, const haproxy_host_t *host, const ingress_p
              "  http-request deny deny_status 404 if !routed\n"
              "  http-request redirect scheme https code 308 if { var(req.route) -m end +https }"
              " { req.hdr(x-forwarded-proto) -m str http }\n");
-    add_shares(out);
+    add_shares(out, plan);
     text_add(out,
              "  use_backend %[var(req.route),field(1,+)]\n"
              "backend refused\n"

@@ -93,6 +93,25 @@ check "but an exact host of a route goes first" is '^8001 ' fetch http://exact.w
 check "also with HTTPS" is '^8001 ' fetch https://exact.wild/
 check "and with the listener's certificate" is CN=listener subject https://exact.wild/
 ctl delete ingress/wild httproute/exact.wild > /dev/null
+apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: rest}, spec: {defaultBackend: {service: {name: echo, port: {number: 8002}}},
+    rules: [{host: lent, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
+await 15 is '^8002 ' fetch http://any/
+soon "a listener lends its certificate to a host of an Ingress" CN=listener subject https://lent/
+check "which gets the requests" is '^8002 ' fetch https://lent/
+check "a listener's connection is not for the host of another listener" is ' 421$' fetch -H 'Host: pod' https://shop/
+check "nor for a default backend" is ' 404$' fetch -H 'Host: any' https://shop/
+check "nor is a connection of the Ingresses for a host that is passed through" is ' 421$' fetch -H 'Host: pod' https://old/
+ctl delete ingress rest > /dev/null
+if [ "$(ulimit -Hn)" -ge 20000 ]; then
+    ip -n "$LAB-lan" address add "$NET.2/24" dev br0
+    for ports in '443:4400 80:6000' '80:6000 443:4400' '9000:4400 8080:6000'; do
+        # shellcheck disable=SC2086
+        check "one address with idle connections ($ports) leaves room for others" is '^8002 ' from_lan python3 \
+            "$here/tests/e2e/network/idle_connections.py" "$NET.2" "$AT" $ports -- curl -sk --noproxy '*' --max-time "$(limit_s 5)" --connect-to "::$AT:" https://old/
+    done
+else
+    skip "one address with idle connections leaves room for others" "needs 20,000 file descriptors"
+fi
 put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}]'
 soon "a second Gateway for the same port says what it needs" 'HostnameConflict .*loadBalancer=RANGE' conditions gateway/second '.listeners[0]'
 check_agreement
