@@ -1,4 +1,5 @@
 #include "store/aside.h"
+#include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include "store/offline.h"
 
@@ -7,6 +8,7 @@ void aside_op_move(void *arg, const keeper_request_t *request, keeper_reply_t *r
     CLEANUP(free_charp) char *kept = NULL;
     err_t err =
         offline_rebuild(folder_link_follow(&arena, request->subject), arg, &kept, &reply->why);
+    aside_keys_copy(request->subject, kept);
     reply->err = err ? err : why_set(&reply->why, ERR_OK, "%s", or_empty(kept));
 }
 

@@ -18,6 +18,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"
+#include "store/aside_keys.h"
 #include "store/damage.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
@@ -102,8 +103,10 @@ static err_t lose_damaged_store(const accepted_loss_t *l, why_t *why) {
         !fs_is_missing(arena_printf(l->arena, "%s/" DISK_REJOIN_MARK, l->store)))
         return why_set(why, ERR_CONFLICT, "%s stays until %s has all data from the other masters",
                        l->path, l->store);
-    const err_t err = tree_remove(l->path, TREE_MOUNTS_STAY, why);
+    const char *keys = aside_keys_path(l->arena, l->vars->data, l->path);
+    err_t err = tree_remove(l->path, TREE_MOUNTS_STAY, why);
     if (!err) printf("%s is deleted.\n", l->path);
+    if (!err && !fs_is_missing(keys)) err = tree_remove(keys, TREE_MOUNTS_STAY, why);
     return err;
 }
 

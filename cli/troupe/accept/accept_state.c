@@ -16,6 +16,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
+#include "store/aside_keys.h"
 #include "store/damage.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
@@ -118,10 +119,11 @@ static err_t put_in_place(arena_t *arena, const topology_vars_t *vars, const cha
     err_t err = offline_check_replaceable(dir, why);
     if (!err) err = check_not_continued(arena, former, dir, why);
     if (!err) err = set_manifests_aside(arena, vars, why);
-    if (!err) err = former_keys_bring_back(arena, vars, former, why);
+    if (!err) err = former_keys_bring_back(arena, vars, former, kept, why);
     if (!err && !fs_is_missing(dir))
         err = report(files_rename(files_real(), dir, kept, why),
                      arena_printf(arena, "The store that is given up is in %s.", kept));
+    if (!err) aside_keys_copy(arena_printf(arena, "%s/store", vars->data), kept);
     return err ? err : files_rename(files_real(), former, dir, why);
 }
 

@@ -96,6 +96,7 @@ static err_t recover(const store_ops_t *o, arena_t *arena, why_t *why) {
     if (!err) err = confirm(&s, why);
     if (!err) err = successor_prepare(&s, &lock, why);
     if (!err && !s.is_in_place) err = write_store(&s, why);
+    if (!err) successor_keep_keys(&s);
     close_fdp(&lock);
     if (!err) err = successor_start(&s, last.topology, why);
     if (!err) successor_file_remove(&o->vars);

@@ -340,10 +340,11 @@ static void print_key_advice(const restore_job_t *job) {
 }
 
 static err_t write_store(const restore_job_t *job, why_t *why) {
-    if (job->successor.is_in_place) return ERR_OK;
+    const successor_t *s = &job->successor;
     offline_made_t made = {0};
-    err_t err = offline_restore(&job->successor.anew, job->path, &made, why);
+    err_t err = s->is_in_place ? ERR_OK : offline_restore(&s->anew, job->path, &made, why);
     store_progress_end();
+    if (!err) successor_keep_keys(s);
     free(made.kept);
     return err ? why_wrap(why, err,
                           "no store was replaced, and Troupe is stopped; remove the cause and type "

@@ -6,6 +6,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
+#include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include "troupe/store.pb-c.h"
 
@@ -59,20 +60,22 @@ static err_t status(const char *path, arena_t *arena, why_t *why) {
 }
 
 // A damaged file must not displace the store.
-static err_t set_store_aside(const char *dir, const char *path, arena_t *arena, why_t *why) {
+static err_t set_store_aside(const char *link, const char *path, arena_t *arena, why_t *why) {
+    const char *dir = folder_link_follow(arena, link);
     const char *kept = arena_printf(arena, "%s.before-%lld", dir, (long long)clock_wall_ms());
     snapshot_content_t content;
     if (fs_is_missing(dir)) return ERR_OK;
     err_t err = snapshot_verify(arena, path, &content, why);
     if (!err) err = offline_check_replaceable(dir, why);
     if (!err) err = files_rename(files_real(), dir, kept, why);
+    if (!err) aside_keys_copy(link, kept);
     if (!err) printf("The former store is in %s.\n", kept);
     return err;
 }
 
 static err_t restore(const store_ops_t *o, const char *path, arena_t *arena, why_t *why) {
-    const char *dir = arena_printf(arena, "%s/store", o->vars.data);
-    if (o->set_aside) dir = folder_link_follow(arena, dir);
+    const char *link = arena_printf(arena, "%s/store", o->vars.data);
+    const char *dir = o->set_aside ? folder_link_follow(arena, link) : link;
     offline_anew_t anew = store_anew(o, dir);
     offline_made_t made = {0};
     if (o->dry_run) {
@@ -85,7 +88,7 @@ static err_t restore(const store_ops_t *o, const char *path, arena_t *arena, why
     }
     CLEANUP(close_fdp) int lock = -1;
     err_t err = o->set_aside ? accept_lock_stopped(arena, &o->vars, &lock, why) : ERR_OK;
-    if (err == ERR_OK && o->set_aside) err = set_store_aside(dir, path, arena, why);
+    if (err == ERR_OK && o->set_aside) err = set_store_aside(link, path, arena, why);
     if (err == ERR_OK) err = files_make_dir(files_real(), o->vars.data, why);
     if (err == ERR_OK) err = offline_restore(&anew, path, &made, why);
     store_progress_end();

@@ -9,6 +9,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/retry/wait.h"
+#include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "troupe/store.pb-c.h"
@@ -156,6 +157,7 @@ static err_t recover(const store_ops_t *o, const char *dir, arena_t *arena, why_
     err = store_confirm(o, recovery_text(arena, o, dir, &report), why);
     if (err == ERR_OK) err = offline_recover(&anew, &made, why);
     store_progress_end();
+    aside_keys_copy(vars_absolute(arena, dir), made.kept);
     if (err == ERR_OK)
         printf(
             "recovered: cluster %016llx, revision %lld; the old folder is %s\n" STORE_NEW_CLUSTER,
@@ -249,6 +251,7 @@ static err_t rebuild(const store_ops_t *o, const char *dir, arena_t *arena, why_
     if (err == ERR_OK) err = store_confirm(o, what, why);
     if (err == ERR_OK) err = rebuild_folder(folder_link_follow(arena, dir), &kept, why);
     if (err != ERR_OK) return err;
+    aside_keys_copy(vars_absolute(arena, dir), kept);
     if (kept) printf("the old folder is %s\n", kept);
     return rebuild_wait(o, why);
 }

@@ -12,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/format/shell_word.h"
+#include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
 #include "store/offline.h"
@@ -300,7 +301,10 @@ static err_t rebuild(const char *dir, why_t *why) {
              "%s: the data folder was lost: it is made anew from the others. If no other member "
              "has the data, restore a backup",
              dir);
-    return offline_rebuild(folder_link_follow(&arena, dir), DISK_REJOIN_MARK, &kept, why);
+    const err_t err =
+        offline_rebuild(folder_link_follow(&arena, dir), DISK_REJOIN_MARK, &kept, why);
+    aside_keys_copy(dir, kept);
+    return err;
 }
 
 err_t data_record_prepare(const topology_t *t, why_t *why) {

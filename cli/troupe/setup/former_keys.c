@@ -6,6 +6,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/io/files.h"
+#include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include <errno.h>
 #include <unistd.h>
@@ -17,28 +18,18 @@ static const char *keys_folder(arena_t *arena, const topology_vars_t *vars) {
     return folder_link_follow(arena, arena_printf(arena, "%s/pki", vars->data));
 }
 
-// A machine is also replaced because its files cannot be read. It then gets no copy.
-static err_t copy_settings(arena_t *arena, const topology_vars_t *vars, const char *dir,
-                           why_t *why) {
-    const char *settings = settings_shared_file(arena, vars_settings(vars));
-    text_t json = {.arena = arena};
-    if (fs_is_missing(settings))
-        text_add(&json, "{}");
-    else if (fs_read(settings, KEYRING_FILE_MAX_BYTES, &json, NULL))
-        return ERR_OK;
-    return fs_replace(arena_printf(arena, "%s/" SETTINGS_SHARED_FILE, dir), text_str(&json),
-                      json.len, 0600, why);
-}
-
 // The keys of a folder that cannot be renamed stay, and the other masters bring them up to date.
-err_t former_keys_set_aside(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+err_t former_keys_set_aside(arena_t *arena, const topology_vars_t *vars, const char *store,
+                            why_t *why) {
     const char *dir = keys_folder(arena, vars);
-    const char *kept = arena_printf(arena, "%s" BEFORE "%lld", dir, (long long)clock_wall_ms());
+    const char *kept =
+        store ? aside_keys_path(arena, vars->data, store)
+              : arena_printf(arena, "%s" BEFORE "%lld", dir, (long long)clock_wall_ms());
     if (!fs_has_content(dir)) return ERR_OK;
     if (rename(dir, kept)) return errno == EBUSY ? ERR_OK : why_errno(why, errno, "%s", dir);
     printf("the old keys are in %s\n", kept);
     const err_t err = fs_make_dirs(dir, 0700, why);
-    return err ? err : copy_settings(arena, vars, kept, why);
+    return err ? err : aside_keys_add_settings(vars->data, kept, why);
 }
 
 // Returns 0 if the name does not end with this word and a time.
@@ -47,7 +38,14 @@ static long long time_of(const char *path, const char *word) {
     return dot && has_prefix(dot, word) ? strtoll(dot + strlen(word), NULL, 10) : 0;
 }
 
+static bool is_of_other_store(arena_t *arena, const char *keys, const char *store) {
+    const char *owner = arena_printf(arena, "%.*s%s", (int)(strrchr(store, '.') - store), store,
+                                     strrchr(keys, '.'));
+    return !streq(owner, store) && !fs_is_missing(owner);
+}
+
 // Returns the first folder of keys that was set aside like this store, and not before it; or NULL.
+// The keys have a later time if a replacement was interrupted.
 static const char *keys_of(arena_t *arena, const char *dir, const char *store) {
     const char *word = time_of(store, BEFORE) ? BEFORE : GIVEN_UP;
     const char *parent = arena_strndup(arena, dir, (size_t)(strrchr(dir, '/') + 1 - dir));
@@ -57,6 +55,7 @@ static const char *keys_of(arena_t *arena, const char *dir, const char *store) {
     for (size_t i = 0; i < len; i++) {
         const char *path = arena_printf(arena, "%s%s", parent, names[i]);
         if (has_prefix(path, prefix) && time_of(path, word) >= time_of(store, word) &&
+            !is_of_other_store(arena, path, store) &&
             (!first || time_of(path, word) < time_of(first, word)))
             first = path;
     }
@@ -78,16 +77,23 @@ static err_t keep_settings(arena_t *arena, const topology_vars_t *vars, const ch
 
 // The former keys keep their name until the last step, so an interrupted call finds them again.
 err_t former_keys_bring_back(arena_t *arena, const topology_vars_t *vars, const char *store,
-                             why_t *why) {
+                             const char *given_up, why_t *why) {
     const char *dir = keys_folder(arena, vars), *former = keys_of(arena, dir, store);
+    if (!former && fs_has_content(dir))
+        printf(
+            "No keys were set aside with %s, so this master keeps its present keys and shared "
+            "settings.\nIf they were changed since, they may replace those of the other masters, "
+            "and revoked tokens may be valid again.\nAfter the start, check `sudo troupe config "
+            "show` and `sudo troupe status`.\n",
+            store);
     if (!former) return ERR_OK;
     const char *settings = arena_printf(arena, "%s/" SETTINGS_SHARED_FILE, former);
-    const char *kept = arena_printf(arena, "%s" GIVEN_UP "%lld", dir, (long long)clock_wall_ms());
+    const char *kept = aside_keys_path(arena, vars->data, given_up);
     text_t json = {.arena = arena};
     err_t err = data_record_set_keys(vars, (key_record_t){0}, why);
     if (!err && !fs_is_missing(dir)) {
         err = files_rename(files_real(), dir, kept, why);
-        if (!err) err = copy_settings(arena, vars, kept, why);
+        if (!err) err = aside_keys_add_settings(vars->data, kept, why);
     }
     if (!err && !fs_is_missing(settings)) {
         err = fs_read(settings, KEYRING_FILE_MAX_BYTES, &json, why);

@@ -153,7 +153,7 @@ err_t replacement_set_aside(const replacement_t *r, const char *cluster, why_t *
     if (!err)
         err = fs_replace(arena_printf(r->arena, "%s/" DISK_REJOIN_MARK, store), cluster,
                          strlen(cluster), 0600, why);
-    return err ? err : former_keys_set_aside(r->arena, r->vars, why);
+    return err ? err : former_keys_set_aside(r->arena, r->vars, kept, why);
 }
 
 err_t replacement_forget(const replacement_t *r, why_t *why) {

@@ -18,6 +18,7 @@
 #include "runtime/format/rfc3339.h"
 #include "runtime/linux/neighbours.h"
 #include "runtime/linux/own_address.h"
+#include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -117,6 +118,13 @@ err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) {
     if (!err && s->given_up) err = files_rename(files_real(), s->anew.dir, s->given_up, why);
     if (!err) err = offline_undo(s->tried.kept ? &s->tried : &s->anew, why);
     return err ? err : write_unfinished(s, why);
+}
+
+void successor_keep_keys(const successor_t *s) {
+    const char *dir = store_dir(s->arena, s->ops, NULL);
+    if (s->has_started) return;
+    aside_keys_copy(dir, s->given_up);
+    aside_keys_copy(dir, s->anew.kept);
 }
 
 // admin.conf may name an address that the API had after the backup, or one that a machine in

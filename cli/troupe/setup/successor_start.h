@@ -35,5 +35,8 @@ err_t successor_check_old_cluster(const successor_t *s, why_t *why) MUST_USE;
 // Detaches the command (detached.h), stops Troupe, takes the data folder's lock, and removes what
 // an interrupted attempt has left. Close *ret_lock before the start.
 err_t successor_prepare(const successor_t *s, int *ret_lock, why_t *why) MUST_USE;
+// Copies the keys and settings for the former store. Call it when the new store is in place, before
+// any setting is changed.
+void successor_keep_keys(const successor_t *s);
 // Starts the new cluster and prints what to type on the other machines.
 err_t successor_start(const successor_t *s, const char *topology, why_t *why) MUST_USE;

@@ -63,6 +63,7 @@ check "a damaged lineage is given up as advised" obey m2
 check "the recovered master starts" t m2 up -d
 check "and still stops its predecessor" grep -q '^replaces ' "$WORK/m2/data/store/lineage"
 check "the other one is replaced" cluster m1 join "${line[@]}"
+for i in 1 2 mistaken; do await 60 set_token m2 $i; await 60 accepts m2 $i; done
 down m1 m2
 for h in m1 m2; do check "$h goes back to its former store" t $h accept store "$WORK/$h"/data/store.before-*; done
 check "both serve" both_up
@@ -87,6 +88,8 @@ check "and the present one still serves" both_up
 
 ends_without_cluster "m1 is reset"
 down m1 m2; truncate -s 100M "$WORK/m1/data/settings/cluster.json"
+cp -a "$WORK/m2/data/store" "$WORK/m2/data/store.before-2"; touch "$WORK/m2/data/store/rejoin"
+check_text "a store without keys says what follows" 'No keys were set aside' "$(t m2 accept store "$WORK/m2/data/store.before-2")"
 check_text "what was given up comes back with its keys" 'settings of .*pki.given-up' "$(t m1 accept store "$WORK"/m1/data/store.given-up-*)"
 check_text "settings that cannot be read are kept" given-up "$(find "$WORK/m1/data/settings" -name 'cluster.json*' -size 100M)"
 t m1 reset --yes > /dev/null
