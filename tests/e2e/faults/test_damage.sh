@@ -93,6 +93,7 @@ is_repaired() { compgen -G "$WORK/$1/*/store.before-*/damaged" && [ ! -e "$WORK/
 await 60 is_whole || exit 1
 fill third; down m3; behind_link m3; damage m3 table-block; t m3 up -d > /dev/null
 check "a flipped byte on a follower is found and repaired" until_true 90 is_repaired m3
+check "its keys and settings are set aside with the store" until_true 30 compgen -G "$WORK/m3/data/pki.before-*/cluster.json"
 check "status on another master names the folder that was set aside" says 'store of m3 .*Check its disk.*accept loss /.*/m3/data/../ssd/store.before-' m1 status
 # shellcheck disable=SC2046
 check "that advice deletes it" t m3 $(t m1 status | accept_words)
