@@ -317,8 +317,8 @@ static void print_next_steps(const successor_t *s, const char *lines, const char
                "machine NAME\n",
                lines);
     if (s->is_new_machine && !s->is_own_backup)
-        printf("On the former %s instead: sudo troupe down; sudo troupe reset. It can then join "
-               "with another --node.\n",
+        printf("On the former %s, if that is another machine than this one: sudo troupe down; sudo "
+               "troupe reset. It can then join with another --node.\n",
                node);
 }
 
