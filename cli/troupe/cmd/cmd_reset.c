@@ -302,6 +302,17 @@ static err_t check_other_cluster(arena_t *arena, const reset_t *r, why_t *why) {
         other.data, (int)pid, r->vars.data);
 }
 
+// After --set-aside, the data behind a link or on a mounted disk may be the only copy.
+static void print_remains(arena_t *arena, const reset_t *r, const char *outside) {
+    const char *aside = arena_printf(arena, "%s/" DATA_ASIDE, r->vars.data);
+    fputs(outside, stdout);
+    if (r->set_aside) return;
+    const bool has_aside = fs_has_content(aside);
+    if (has_aside) printf("The data that an earlier reset has set aside stay in %s.\n", aside);
+    if (*outside || has_aside)
+        puts("They may hold the cluster's Secrets and keys, so delete them yourself.");
+}
+
 static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     pid_t pid;
     if (lock_holder(vars_pid_file(arena, &r->vars), &pid, NULL) == ERR_OK)
@@ -368,9 +379,7 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     text_t others = {.arena = arena};
     if (!err) data_list_others(r->vars.data, &others);
     if (others.len) printf("Files of other programs stay in %s: %s.\n", r->vars.data, others.at);
-    if (!err && outside.len)
-        printf("%sThey may hold the cluster's Secrets and keys, so delete them yourself.\n",
-               text_str(&outside));
+    if (!err) print_remains(arena, r, text_str(&outside));
     return err;
 }
 

@@ -7,12 +7,31 @@
 #include "runtime/base/fs.h"
 #include "runtime/io/files.h"
 #include "runtime/linux/program.h"
+#include "store/folder_link.h"
+#include <errno.h>
+#include <unistd.h>
 
 typedef bool aside_filter_fn(const char *name);
 
 static bool is_of_configuration(const char *name) {
     return !streq(name, BACKUP_ENV_FILE) && !streq(name, DATA_RECORD_FOLDER) &&
            !streq(name, "lost+found");
+}
+
+// A relative link would lead nowhere from the new folder, unless its target moves with it.
+static err_t make_link_absolute(arena_t *arena, const char *from, const char *name,
+                                aside_filter_fn *is_moved, why_t *why) {
+    const char *path = arena_printf(arena, "%s/%s", from, name);
+    CLEANUP(free_charp) char *top = realpath(from, NULL);
+    CLEANUP(free_charp) char *target = realpath(path, NULL);
+    if (!top || !target || streq(folder_link_follow(arena, path), path)) return ERR_OK;
+    const char *inside = arena_printf(arena, "%s/", top);
+    const char *rest = has_prefix(target, inside) ? target + strlen(inside) : NULL;
+    if (rest && is_moved(arena_strndup(arena, rest, strcspn(rest, "/")))) return ERR_OK;
+    const char *made = arena_printf(arena, "%s/.part-link", from);
+    (void)unlink(made);
+    if (symlink(target, made)) return why_errno(why, errno, "make %s", made);
+    return files_rename(files_real(), made, path, why);
 }
 
 // The two folders may be on different disks, so it runs mv.
@@ -27,6 +46,7 @@ static err_t move_entries(arena_t *arena, const char *from, aside_filter_fn *is_
         const char *path = arena_printf(arena, "%s/%s", from, names[i]);
         text_t errors = {.arena = arena};
         err = fs_make_dirs(to, 0700, why);
+        if (!err) err = make_link_absolute(arena, from, names[i], is_moved, why);
         if (!err &&
             program_run((const char *const[]){"mv", "--", path, to, NULL}, NULL, NULL, &errors))
             err = why_set(why, ERR_IO, "move %s to %s: %s", path, to, text_str(&errors));

@@ -111,11 +111,18 @@ check_text "which leaves the settings, and the refusal" 'manifests of an earlier
 t2 restore "$WORK/early.backup" --yes --node-ip "$NET.13" > /dev/null; troupe m2 down --run-dir "$WORK/m2/run" > /dev/null
 mkdir -p "$WORK/m2/data/volumes/pvc-kept"; touch "$WORK/m2/config/backup.env"
 check_text "its advice needs no work by hand" 'troupe reset --set-aside' "$(t2 restore "$WORK/latest.backup" --yes)"
-check "that command empties the machine" t2 reset --yes --set-aside
+mv "$WORK/m2/data/store" "$WORK/m2/disk"; ln -s ../disk "$WORK/m2/data/store"
+said=$(t2 reset --yes --set-aside)
+check "that command empties the machine" test $? = 0
+check_text "it names the data behind a link" 'store was a link: its data stay in .*/m2/disk' "$said"
+check "and does not advise deleting them" prints_no_line 'delete them' echo "$said"
 check "and keeps the store, the keys and the configuration" ls "$WORK"/m2/data/set-aside/*/{data/store/log,data/pki/ca.key,config/config.yaml}
 check "volumes and backup.env stay in place" rm -d "$WORK/m2/data/volumes/pvc-kept" "$WORK/m2/config/backup.env"
 lab_kubelet m2
-check "without those settings, the machine takes the master's place" t2 restore "$WORK/latest.backup" --yes --node-ip "$NET.13"
+check_text "a later reset names that folder" 'stay in .*/data/set-aside' "$(t2 reset --yes --delete-data)"
+said=$(t2 restore "$WORK/latest.backup" --yes --node-ip "$NET.13")
+check "without those settings, the machine takes the master's place" test $? = 0
+check_text "and is not advised to reset itself" 'On the former m1, if that is another machine' "$said"
 check "with the later manifests" test -e "$WORK/m2/config/manifests/later.yaml"
 check "the API listens at that machine's address" until_true 30 on m2 sh -c "ss -ltn | grep -F $NET.13:6443"
 mkdir -p "$WORK/m2/data/backups"; for i in 1 2 3 4 5 6; do cp "$WORK/open.backup" "$WORK/m2/data/backups/troupe-m1-2020010${i}T000000Z.backup"; done
