@@ -76,15 +76,16 @@ void join_token_print(text_t *out, const join_token_t *t) {
         arena_printf(&arena, "system:bootstrap:%.*s", BOOTSTRAP_ID_LEN, t->token));
 }
 
-// Names and contents as kubeadm has them.
-static void print_cluster_info(text_t *out, const char *server, const char *ca) {
+// Names and contents as kubeadm has them, with two further keys.
+static void print_cluster_info(text_t *out, const join_info_t *info) {
     text_t config = TEXT_HEAP;
-    kubeconfig_print(&config, &(kubeconfig_t){.server = server, .ca = ca});
+    kubeconfig_print(&config, &(kubeconfig_t){.server = info->server, .ca = info->ca});
     text_add(out, "apiVersion: v1\n"
                   "kind: ConfigMap\n"
                   "metadata: {name: cluster-info, namespace: kube-public}\n"
-                  "data:\n"
-                  "  kubeconfig: |\n");
+                  "data:\n");
+    text_addf(out, "  clusterUID: \"%s\"\n  apiPort: \"%s\"\n  kubeconfig: |\n", info->cluster_uid,
+              info->api_port);
     for (const char *line = text_str(&config); *line; line += strcspn(line, "\n") + 1)
         text_addf(out, "    %.*s\n", (int)strcspn(line, "\n"), line);
     text_done(&config);
@@ -108,8 +109,8 @@ static void print_cluster_info(text_t *out, const char *server, const char *ca) 
                   "\"system:anonymous\"}\n");
 }
 
-void join_rights_print(text_t *out, const char *server, const char *ca) {
-    print_cluster_info(out, server, ca);
+void join_rights_print(text_t *out, const join_info_t *info) {
+    print_cluster_info(out, info);
     print_path_right(out, "troupe:join", "/cluster/join/*", "Group", JOIN_GROUP_ANY);
     print_path_right(out, "troupe:join-worker", "/cluster/join/worker", "Group",
                      JOIN_GROUP_WORKERS);

@@ -28,9 +28,17 @@ err_t join_token_new(join_token_t *ret_token, why_t *why) MUST_USE; // random; w
 
 // The Secret, as YAML, and the rule of a token that replaces a machine.
 void join_token_print(text_t *out, const join_token_t *token);
-// What every cluster needs once for its tokens, as YAML: the rights of the groups, and the
-// ConfigMap kube-public/cluster-info, which everybody may read: the address and the CA (PEM).
-void join_rights_print(text_t *out, const char *server, const char *ca);
+
+// The content of the ConfigMap kube-public/cluster-info, which everybody may read. An earlier
+// release wrote only `server` and `ca`; the others are "" then.
+typedef struct {
+    const char *server, *ca; // the URL, and the CA as PEM
+    const char *cluster_uid; // of the namespace kube-system; a restore keeps it
+    const char *api_port;    // at which the masters listen; `server` may have a forwarded one
+} join_info_t;
+// Prints what every cluster needs once for its tokens, as YAML: the rights of the groups, and that
+// ConfigMap.
+void join_rights_print(text_t *out, const join_info_t *info);
 
 // "troupe join 10.0.0.11:6443 --token … --ca-hash sha256:…"
 void join_line_print(text_t *out, const char *address, const char *token, const char *ca_hash);

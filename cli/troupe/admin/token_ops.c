@@ -80,6 +80,20 @@ err_t token_label_master(client_t *client, arena_t *arena, const char *name, why
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
+err_t token_publish_info(client_t *client, arena_t *arena, const topology_vars_t *vars,
+                         const char *at, const char *ca, why_t *why) {
+    void *system;
+    const err_t err = admin_get(client, arena, &namespace_kind, "", "kube-system", &system, why);
+    if (err) return err;
+    const join_info_t info = {.server = arena_printf(arena, "https://%s", at),
+                              .ca = ca,
+                              .cluster_uid = or_empty(object_meta_read(system)->uid),
+                              .api_port = arena_printf(arena, "%d", gateway_port(arena, vars))};
+    text_t objects = {.arena = arena};
+    join_rights_print(&objects, &info);
+    return admin_apply(client, arena, text_str(&objects), why);
+}
+
 err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,
                    const char *address, const join_token_t *token, const char **ret_line,
                    why_t *why) {
@@ -89,10 +103,9 @@ err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars
     err_t err = read_ca(arena, vars, &ca, why);
     if (!err) err = pki_key_hash(ca, strlen(ca), hash, why);
     if (err) return err;
-    text_t rights = {.arena = arena}, secret = {.arena = arena}, line = {.arena = arena};
-    join_rights_print(&rights, arena_printf(arena, "https://%s", at), ca);
+    text_t secret = {.arena = arena}, line = {.arena = arena};
     join_token_print(&secret, token);
-    err = admin_apply(client, arena, text_str(&rights), why);
+    err = token_publish_info(client, arena, vars, at, ca, why);
     if (!err) err = admin_apply(client, arena, text_str(&secret), why);
     // Brackets would be a pattern to a shell.
     bool is_bare = ip_is_v6(address) && streq(at, token_address(arena, NULL, address));

@@ -29,3 +29,6 @@ err_t token_label_master(client_t *client, arena_t *arena, const char *name, why
 err_t token_create(client_t *client, arena_t *arena, const topology_vars_t *vars,
                    const char *address, const join_token_t *token, const char **ret_line,
                    why_t *why) MUST_USE;
+// Applies the objects of join_rights_print, for the API at HOST:PORT `at`.
+err_t token_publish_info(client_t *client, arena_t *arena, const topology_vars_t *vars,
+                         const char *at, const char *ca, why_t *why) MUST_USE;

@@ -21,6 +21,7 @@
 #include "cli/troupe/setup/join_answer.h"
 #include "cli/troupe/setup/replacement.h"
 #include "cli/troupe/setup/requirements.h"
+#include "cli/troupe/setup/worker_move.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/last_start.h"
@@ -99,7 +100,7 @@ static bool is_member(const join_args_t *a) {
             *or_empty(last.topology) == '/' && fs_is_missing(last.topology));
 }
 
-// All masters have the same apiPort, so the line shows it before the master is asked.
+// The line has the cluster's apiPort or a forwarded one. Only the master can say which.
 static const char *other_api_port(const char *master) {
     const char *port = strrchr(master, ':') + 1;
     return streq(port, REQUIREMENTS_API_PORT) ? NULL : port;
@@ -133,10 +134,10 @@ static err_t check_machine(const join_args_t *a, const char *master, why_t *why)
 }
 
 // ---- the master ---------------------------------------------------------------------------------
-// The first answer comes from a server that is not known yet. All that is taken from it is the CA,
-// and only if it is the one that the line names.
-static err_t fetch_ca(arena_t *arena, const char *master, const char *hash, const char **ret_ca,
-                      why_t *why) {
+// The first answer comes from a server that is not known yet. Its CA is taken only if it is the one
+// that the line names. The rest only decides about checks before the request.
+static err_t fetch_info(arena_t *arena, const char *master, const char *hash, join_info_t *ret_info,
+                        why_t *why) {
     const https_client_t anyone = {.address = master, .timeout_ms = TIMEOUT_MS};
     https_answer_t answer;
     char found[PKI_HASH_MAX];
@@ -152,8 +153,8 @@ static err_t fetch_ca(arena_t *arena, const char *master, const char *hash, cons
                       "%s does not tell its CA (%d). Is it a master of Troupe? `troupe token "
                       "create` there prints a new line",
                       master, answer.code);
-    if (!err) err = join_answer_ca(arena, text_str(&answer.body), ret_ca, why);
-    if (!err) err = pki_key_hash(*ret_ca, strlen(*ret_ca), found, why);
+    if (!err) err = join_answer_info(arena, text_str(&answer.body), ret_info, why);
+    if (!err) err = pki_key_hash(ret_info->ca, strlen(ret_info->ca), found, why);
     if (!err && !streq(found, hash))
         err = why_set(why, ERR_PERMISSION,
                       "%s has another CA (%s) than --ca-hash names: it is not the master that "
@@ -185,7 +186,7 @@ static err_t check_former_cluster(arena_t *arena, const join_args_t *a, const ch
                                   why_t *why) {
     enum { CA_MAX_BYTES = 1 << 20 };
     const char *data = a->vars.data;
-    bool is_set_up = machine_setup_is_done(&a->vars);
+    bool is_set_up = machine_setup_is_done(&a->vars) && !worker_move_is_worker(arena, &a->vars);
     text_t own = {.arena = arena};
     char hash[PKI_HASH_MAX];
     if ((!is_set_up && role_of(a) == MACHINE_WORKER) ||
@@ -273,7 +274,8 @@ static err_t set_up(arena_t *arena, const join_args_t *a, const machine_entry_t 
 }
 
 static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t *why) {
-    const char *ca = NULL, *master = token_address(arena, NULL, typed);
+    const char *master = token_address(arena, NULL, typed);
+    join_info_t info = {0};
     machine_entry_t self = {.name = a->vars.node, .role = role_of(a), .address = ""};
     if (self.role != MACHINE_WORKER) self.address = a->address ? a->address : a->vars.node_ip;
     join_answer_t answer = {0};
@@ -283,16 +285,18 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     if (!err && a->replaced) err = shared_settings_sync(&a->vars, why); // it writes lost copies
     if (!err && a->replaced) err = replacement_check_settings(topology, &a->vars, why);
     if (!err) err = config_check_start(topology, &a->vars, 0, why);
-    if (!err) err = fetch_ca(arena, master, a->ca_hash, &ca, why);
+    if (!err) err = fetch_info(arena, master, a->ca_hash, &info, why);
     if (!err)
         err = former_k3s_check_join(&a->vars, a->ca_hash, !machine_setup_is_done(&a->vars), why);
     // A master whose keys differ from those of its peers is replaced, too.
     if (!err && !(a->replaced && is_known_master(arena, &a->vars, master)))
-        err = check_former_cluster(arena, a, ca, why);
-    if (!err && other_api_port(master))
-        err = try_settings(
-            arena, a,
-            json_printf(arena, "{'" SHARED_SETTINGS_PORT "':'%s'}", other_api_port(master)), why);
+        err = check_former_cluster(arena, a, info.ca, why);
+    const bool moves = !err && worker_move_is_due(arena, &a->vars, info.cluster_uid);
+    if (moves) err = worker_move_check(arena, &a->vars, master, why);
+    if (!err && other_api_port(master) && *info.api_port)
+        err = try_settings(arena, a,
+                           json_printf(arena, "{'" SHARED_SETTINGS_PORT "':'%s'}", info.api_port),
+                           why);
     if (!err && !machine_setup_is_done(&a->vars) && !service_runs(&a->vars) &&
         !fs_is_missing(arena_printf(arena, "%s/" IMPORT_FOLDER, a->vars.data)))
         err = iptables_clean_former_cluster(arena, why);
@@ -301,7 +305,7 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
         err = key_files_open(arena_printf(arena, "%s/keys", a->vars.config), self.name,
                              self.public_key, why);
     if (err) return err;
-    const https_client_t client = {master, ca, a->token, TIMEOUT_MS};
+    const https_client_t client = {master, info.ca, a->token, TIMEOUT_MS};
     const replacement_t replacement = {.arena = arena,
                                        .vars = &a->vars,
                                        .master = &client,
@@ -312,9 +316,10 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
                       : ask(arena, &client, &self, &answer, why);
     if (!err) err = try_settings(arena, a, answer.settings, why);
     if (!err && a->replaced) err = replacement_set_aside(&replacement, answer.cluster, why);
+    if (!err && moves) err = worker_move_leave(arena, &a->vars, why);
     if (!err) err = set_up(arena, a, &self, &answer, &is_new, why);
     if (!err && a->replaced) err = replacement_forget(&replacement, why);
-    if (!err && (is_new || a->replaced || !service_has_started(&a->vars))) {
+    if (!err && (is_new || moves || a->replaced || !service_has_started(&a->vars))) {
         // The user has named this cluster, so the node may leave its former one.
         (void)unlink(arena_printf(arena, "%s/" KUBELET_CLUSTER_FILE, a->vars.data));
         err = service_start(&a->vars, why);

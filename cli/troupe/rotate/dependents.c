@@ -92,9 +92,7 @@ static err_t update_cluster_info(rotation_t *r, arena_t *arena, const char *ca, 
     if (err || !found.len) return err;
     const char *address =
         token_address(arena, &r->ops.vars, api_address_or_own(arena, &r->ops.vars));
-    text_t objects = {.arena = arena};
-    join_rights_print(&objects, arena_printf(arena, "https://%s", address), ca);
-    return admin_apply(r->client, arena, text_str(&objects), why);
+    return token_publish_info(r->client, arena, &r->ops.vars, address, ca, why);
 }
 
 static err_t update_ca(rotation_t *r, arena_t *arena, why_t *why) {

@@ -39,10 +39,12 @@ static const char *ca_of(arena_t *arena, const char *kubeconfig) {
     return pem ? pki_first_cert(arena, pem) : NULL;
 }
 
-err_t join_answer_ca(arena_t *arena, const char *json, const char **ret_pem, why_t *why) {
+err_t join_answer_info(arena_t *arena, const char *json, join_info_t *ret_info, why_t *why) {
     const node_t *data = node_get(read_json(arena, json), "data");
-    *ret_pem = ca_of(arena, node_get_str(data, "kubeconfig"));
-    return *ret_pem
+    *ret_info = (join_info_t){.ca = ca_of(arena, node_get_str(data, "kubeconfig")),
+                              .cluster_uid = or_empty(node_get_str(data, "clusterUID")),
+                              .api_port = or_empty(node_get_str(data, "apiPort"))};
+    return ret_info->ca
                ? ERR_OK
                : why_set(why, ERR_MALFORMED,
                          "the ConfigMap kube-public/cluster-info has no CA; type `troupe token "

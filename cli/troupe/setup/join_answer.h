@@ -1,5 +1,6 @@
 // join_answer - reads what a master tells a machine that joins (actors/gateway/joining.h). Pure.
 #pragma once
+#include "cli/troupe/admin/join_token.h"
 #include "cli/troupe/setup/machine_setup.h"
 #include "runtime/base/text.h"
 
@@ -15,8 +16,9 @@ typedef struct {
 // All in the arena.
 err_t join_answer_read(arena_t *arena, const char *json, join_answer_t *ret_answer,
                        why_t *why) MUST_USE;
-// The CA's certificate (PEM) in the ConfigMap kube-public/cluster-info.
-err_t join_answer_ca(arena_t *arena, const char *json, const char **ret_pem, why_t *why) MUST_USE;
+// Reads the ConfigMap kube-public/cluster-info, without `server`.
+err_t join_answer_info(arena_t *arena, const char *json, join_info_t *ret_info,
+                       why_t *why) MUST_USE;
 // Is this machine's clock near enough to the master's? Certificates are valid from five minutes
 // before they were made.
 err_t join_answer_clock(int64_t ahead_ms, const char *master, why_t *why) MUST_USE;

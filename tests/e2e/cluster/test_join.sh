@@ -121,3 +121,27 @@ rmdir "$WORK/w2/data/volumes/pvc-kept"; troupe w2 down --run-dir "$WORK/w2/run" 
 check_text "a machine with another cluster does not become a master" 'has the store and the keys of another cluster.*reset --set-aside' "$(join w2 --master 2>&1)"
 check "and keeps its keys" test "$key" = "$(cat "$WORK/w2/data/pki/ca.key")"
 check "it may join again" join w2
+
+# ---- a worker types the line of another cluster -------------------------------------------------------------------
+host_add x1 30; lab_kubelet x1
+await 60 test -s "$WORK/w2/data/cluster-uid"
+line=$(cluster x1 init | join_line)
+check_text "it is refused while its own cluster runs" 'worker of another cluster.*troupe down.*troupe reset' "$(join w2 2>&1)"
+check "and gets no Machine there" prints_no_line '^w2' ctl_on x1 get machines
+for h in m2 m3 m4; do power_cut $h; done
+check "it moves when its masters are gone" join w2
+CTL_HOST=x1
+check "and serves the new cluster" until_true 60 is_ready w2
+check "without the former masters" test ! -e "$WORK/w2/config/machines/m2.cert"
+
+# ---- a line with a forwarded port, which another program has on the new master ------------------------------------
+host_add x2 31; lab_kubelet x2
+on x1 iptables -t nat -A PREROUTING -p tcp --dport 443 -d "${IP_OF[x1]}" -j REDIRECT --to-ports 6443
+line=$(cluster x1 token create --address "${IP_OF[x1]}:443" | join_line)
+touch "$WORK/port-taken"
+on x2 python3 -c 'import os, socket, sys, time
+s = socket.create_server(("", 443))
+while os.path.exists(sys.argv[1]): time.sleep(0.1)' "$WORK/port-taken" &
+await 30 eval 'on x2 ss -Hltn | grep -w 443'
+check "that port is not taken for apiPort" join x2 --master
+rm "$WORK/port-taken"

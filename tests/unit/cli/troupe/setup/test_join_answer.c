@@ -48,16 +48,21 @@ Test(join_answer, has_the_ca_that_cluster_info_was_made_with)
     text_t yaml = {.arena = &arena}, json = {.arena = &arena};
     manifests_t all;
     why_t why;
-    const char *ca = "";
-    join_rights_print(&yaml, "https://10.0.0.1:6443", "-----BEGIN\nabc\n-----BEGIN\nunproven\n");
+    join_rights_print(&yaml, &(join_info_t){.server = "https://10.0.0.1:443",
+                                            .ca = "-----BEGIN\nabc\n-----BEGIN\nunproven\n",
+                                            .cluster_uid = "1-2",
+                                            .api_port = "6443"});
     cr_assert_eq(manifests_read(&arena, &scheme_compiled, "rights", yaml.at, yaml.len, true, &all,
                                 &why),
                  ERR_OK, "%s", why.text);
     cr_assert_eq(all.len, 7);
     json_write_object(all.at[0].kind, all.at[0].obj, &json);
-    cr_assert_eq(join_answer_ca(&arena, text_str(&json), &ca, &why), ERR_OK, "%s", why.text);
-    cr_expect_str_eq(ca, "-----BEGIN\nabc\n");
-    cr_expect_eq(join_answer_ca(&arena, "{}", &ca, &why), ERR_MALFORMED);
+    join_info_t info;
+    cr_assert_eq(join_answer_info(&arena, text_str(&json), &info, &why), ERR_OK, "%s", why.text);
+    cr_expect_str_eq(info.ca, "-----BEGIN\nabc\n");
+    cr_expect_str_eq(info.cluster_uid, "1-2");
+    cr_expect_str_eq(info.api_port, "6443");
+    cr_expect_eq(join_answer_info(&arena, "{}", &info, &why), ERR_MALFORMED);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
