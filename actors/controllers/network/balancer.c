@@ -38,14 +38,12 @@ static const follow_t follows[] = {
 
 static balancer_candidate_t node_of(const record_t *record) {
     const Core__Node *node = RECORD_AS(Core__Node, record);
-    balancer_candidate_t found = {
-        .name = record->name,
-        .is_eligible = nodelife_is_ready(node) && !object_label(record->object, EXCLUDE_LABEL),
-        .lacks_ingress = node->status && CONDITION_IS_TRUE(node->status, LOAD_BALANCER_NO_INGRESS)};
-    if (found.lacks_ingress)
-        found.taken_ports =
-            strstr(or_empty(CONDITION_OF(node->status, LOAD_BALANCER_NO_INGRESS)->message),
-                   GATEWAY_API_TAKEN);
+    const Core__NodeCondition *lack = CONDITION_OF(node->status, LOAD_BALANCER_NO_INGRESS);
+    balancer_candidate_t found = {.name = record->name,
+                                  .is_eligible = nodelife_is_ready(node) &&
+                                                 !object_label(record->object, EXCLUDE_LABEL),
+                                  .lacks_ingress = lack && streq(or_empty(lack->status), "True")};
+    if (found.lacks_ingress) found.taken_ports = strstr(or_empty(lack->message), GATEWAY_API_TAKEN);
     for (size_t i = node->status ? node->status->n_addresses : 0; i-- > 0;) { // the first counts
         ip_t ip = ip_parse(node->status->addresses[i]->address);
         if (ip.family && streq(or_empty(node->status->addresses[i]->type), "InternalIP"))

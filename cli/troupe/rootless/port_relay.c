@@ -96,6 +96,14 @@ static void accept_connection(int listener, const relay_row_t *row) {
 
 // ---- the process --------------------------------------------------------------------------------
 
+static _Noreturn void serve(struct pollfd *fds, relay_rows_t *rows) {
+    for (;;) {
+        poll(fds, rows->len, -1);
+        for (size_t i = 0; i < rows->len; i++)
+            if (fds[i].revents) accept_connection(fds[i].fd, &rows->at[i]);
+    }
+}
+
 static err_t start(relay_rows_t *rows, why_t *why) {
     struct pollfd fds[2 * SITE_ACCESS_MAX];
     size_t len = 0;
@@ -111,11 +119,7 @@ static err_t start(relay_rows_t *rows, why_t *why) {
     }
     const spawn_copy_t copy = {.orphan_signal = SIGKILL, .name = "troupe:relay"};
     const pid_t pid = err || !len ? 1 : spawn_fork(&copy, why);
-    while (!pid) {
-        poll(fds, len, -1);
-        for (size_t i = 0; i < len; i++)
-            if (fds[i].revents) accept_connection(fds[i].fd, &rows->at[i]);
-    }
+    if (!pid) serve(fds, rows);
     for (size_t i = 0; i < len; i++) close_fdp(&fds[i].fd);
     vec_done(rows);
     return pid < 0 ? ERR_EXHAUSTED : err;

@@ -30,8 +30,8 @@ static err_t resolve(arena_t *arena, const char *host, const char **ret_ip, why_
     int code = getaddrinfo(host, NULL, &(struct addrinfo){.ai_socktype = SOCK_STREAM}, &found);
     if (code) return why_set(why, ERR_NOT_FOUND, "%s: %s", host, gai_strerror(code));
     const struct addrinfo *best = found;
-    while (best && best->ai_family != AF_INET) best = best->ai_next;
-    if (!best) best = found;
+    while (best->ai_family != AF_INET && best->ai_next) best = best->ai_next;
+    if (best->ai_family != AF_INET) best = found;
     code = getnameinfo(best->ai_addr, best->ai_addrlen, ip, sizeof ip, NULL, 0, NI_NUMERICHOST);
     freeaddrinfo(found);
     if (code) return why_set(why, ERR_NOT_FOUND, "%s: %s", host, gai_strerror(code));
