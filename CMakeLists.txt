@@ -1,15 +1,26 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS runtime/base/version.h)
 file(STRINGS runtime/base/version.h version REGEX "^#define TROUPE_VERSION ")
 string(REGEX MATCH "[0-9.]+" version "${version}")
 project(troupe VERSION ${version} LANGUAGES C CXX)
 
+foreach(language C CXX)
+    set(compiler "${CMAKE_${language}_COMPILER_ID}")
+    set(version "${CMAKE_${language}_COMPILER_VERSION}")
+    if(NOT (compiler STREQUAL "GNU" AND version VERSION_GREATER_EQUAL 16) AND
+       NOT (compiler STREQUAL "Clang" AND version VERSION_GREATER_EQUAL 22))
+        message(FATAL_ERROR "Troupe needs GCC 16, but ${CMAKE_${language}_COMPILER} is ${compiler} ${version}. "
+            "Name it in CC and CXX, and delete ${CMAKE_BINARY_DIR}")
+    endif()
+endforeach()
+
 # ---- how everything is compiled ------------------------------------------------------------------
-set(CMAKE_C_STANDARD 17)
+set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_EXTENSIONS ON)
 set(CMAKE_C_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_STANDARD 17) # for two small files: pattern_re2.cc and budget_unwind.cc
+set(CMAKE_CXX_STANDARD 23) # for two small files: pattern_re2.cc and budget_unwind.cc
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 set(TROUPE_SANITIZE "" CACHE STRING "sanitizers, as in -fsanitize=")
@@ -39,7 +50,7 @@ if(CMAKE_SYSTEM_PROCESSOR STREQUAL "aarch64")
     # As on amd64, so that the same seed gives the same simulation and the same input the same answer.
     add_compile_options(-fsigned-char -ffp-contract=off)
 endif()
-# gnu17 defines `linux` and `unix`, which are field names of Kubernetes and CRI messages.
+# gnu23 defines `linux` and `unix`, which are field names of Kubernetes and CRI messages.
 add_compile_options(-Ulinux -Uunix)
 add_compile_definitions(_GNU_SOURCE)
 include(cmake/hardening.cmake)
@@ -107,6 +118,7 @@ find_library(ROCKSDB rocksdb REQUIRED)
 
 include(cmake/proto.cmake)
 include(cmake/layers.cmake)
+include(cmake/embed.cmake)
 include(cmake/install.cmake)
 
 enable_testing()

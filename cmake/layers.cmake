@@ -108,26 +108,3 @@ set_target_properties(troupe-cni PROPERTIES LINKER_LANGUAGE CXX)
 if(NOT TROUPE_SANITIZE)
     target_link_options(troupe-cni PRIVATE -static-libstdc++ -static-libgcc -s)
 endif()
-
-# The source copies these files into the program with .incbin, which ccache does not see. So their
-# hash is part of its command line.
-function(troupe_embed source definition)
-    set(hashes)
-    foreach(file ${ARGN})
-        file(SHA1 ${file} hash)
-        string(APPEND hashes ${hash})
-    endforeach()
-    string(SHA1 hash "${hashes}")
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${ARGN})
-    set_source_files_properties(${CMAKE_SOURCE_DIR}/${source} PROPERTIES
-        COMPILE_DEFINITIONS "${definition};EMBEDDED_HASH=${hash}")
-endfunction()
-
-file(GLOB topologies CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/configs/*.yaml
-     ${CMAKE_SOURCE_DIR}/configs/troupe.service)
-troupe_embed(cli/troupe/topology/builtin.c CONFIGS_DIR="${CMAKE_SOURCE_DIR}/configs" ${topologies})
-set(script ${CMAKE_SOURCE_DIR}/actors/proxy/ingress/gateway_api.lua)
-troupe_embed(actors/proxy/ingress/haproxy_table.c SCRIPT_PATH="${script}" ${script})
-set(page_dir ${CMAKE_SOURCE_DIR}/cli/troupectl/ui/page)
-file(GLOB page_files CONFIGURE_DEPENDS ${page_dir}/*)
-troupe_embed(cli/troupectl/ui/ui_files.c PAGE_DIR="${page_dir}" ${page_files})

@@ -5,7 +5,6 @@
 // that a folder which a person has corrected is tried again.
 #pragma once
 #include "runtime/base/why.h"
-#include <stdbool.h>
 
 typedef struct {
     bool needs_person; // the member must not rebuild itself

@@ -31,7 +31,7 @@ const gateway_args_t gateway_args_default = {.port = 6443,
                                              .audit_log_files = 10};
 
 #define FIELD(key, type, member, min, max, help) \
-    { key, type, offsetof(gateway_args_t, member), min, max, help }
+    {key, type, offsetof(gateway_args_t, member), min, max, help}
 const config_field_t gateway_config[] = {
     FIELD("address", CONFIG_STRING, address, 0, 0, "address to listen on; empty: all"),
     FIELD("port", CONFIG_INT, port, 0, 65535, "HTTPS port of Kubernetes' API"),

@@ -1,7 +1,6 @@
 // dev_shell - recognizes a command that is typed in a shell of `troupe dev`, but acts on the real
 // cluster. In a rehearsal the nodes and pods have the real names, so that mistake would not show.
 #pragma once
-#include <stdbool.h>
 
 // Returns true if this is the socket of a cluster of `troupe dev`.
 bool dev_shell_is_socket(const char *socket);

@@ -9,7 +9,7 @@
     } while (0)
 
 static size_t aligned(size_t size) {
-    return (size + _Alignof(max_align_t) - 1) & ~(_Alignof(max_align_t) - 1);
+    return (size + alignof(max_align_t) - 1) & ~(alignof(max_align_t) - 1);
 }
 
 void modules_init(actor_t *me, const module_t *const *rows, size_t len) {

@@ -3,7 +3,7 @@
 #include "runtime/base/vec.h"
 #include <stdatomic.h>
 
-_Thread_local suspect_thread_t suspect_thread;
+thread_local suspect_thread_t suspect_thread;
 static VEC(suspect_entry_t) entries;
 static char *entry_texts;
 

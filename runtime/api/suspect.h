@@ -46,7 +46,7 @@ typedef struct {
     void (*trap)(void *arg, const suspect_t *suspect);
     void *trap_arg;
 } suspect_thread_t;
-extern _Thread_local suspect_thread_t suspect_thread;
+extern thread_local suspect_thread_t suspect_thread;
 
 #define SUSPECT_MARK(of)                                                    \
     CLEANUP(suspect_leave) suspect_mark_t suspect_mark = {.suspect = (of)}; \

@@ -2,13 +2,13 @@
 
 // In budget_unwind.cc. The first calls work(arg), and returns false if that called the second.
 bool budget_catch(void (*work)(void *arg), void *arg);
-_Noreturn void budget_unwind(void);
+[[noreturn]] void budget_unwind(void);
 
 #define PLENTY (INT64_MAX / 2) // freeing adds to it
 enum { BYTES_PER_STEP = 4 };   // new memory costs time, too
 
-_Thread_local budget_t budget_left = {PLENTY, PLENTY};
-static _Thread_local bool lacked_bytes;
+thread_local budget_t budget_left = {PLENTY, PLENTY};
+static thread_local bool lacked_bytes;
 
 budget_t budget_suspend(void) {
     budget_t suspended = budget_left;

@@ -26,8 +26,8 @@ err_t budget_run(budget_t limits, void (*work)(void *arg), void *arg, why_t *why
 
 // The rest for this thread. Outside of budget_run it never runs out, and the difference of two
 // readings of `steps` tells how much work was done between them.
-extern _Thread_local budget_t budget_left;
-_Noreturn void budget_abandon(void);
+extern thread_local budget_t budget_left;
+[[noreturn]] void budget_abandon(void);
 
 static inline void budget_spend(size_t steps) {
     if (__builtin_expect((budget_left.steps -= (int64_t)steps) < 0, 0)) budget_abandon();

@@ -5,7 +5,7 @@
 // poison` would also hit struct members that happen to bear the name.
 #pragma once
 #include <assert.h>
-#include <stdbool.h>
+#include <stdckdint.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -57,7 +57,7 @@
 // nothing to do.
 #define x_steal(p)                       \
     ({                                   \
-        __typeof__(*(p)) stolen_ = *(p); \
+        typeof(*(p)) stolen_ = *(p); \
         *(p) = NULL;                     \
         stolen_;                         \
     })

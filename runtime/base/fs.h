@@ -36,7 +36,7 @@ bool fs_read_start(const char *path, char *buf, size_t size);
 // Returns the number behind the first `mark` in the file's first lines; 0: there is none.
 int64_t fs_number_after(const char *path, const char *mark);
 
-#define FS_KEEP_MODE ((mode_t)-1) // the file must exist; its owner stays, too
+#define FS_KEEP_MODE ((mode_t) - 1) // the file must exist; its owner stays, too
 // Writes beside the file and renames, so that a reader sees the old or the new content, also after
 // a power failure. The umask has no effect on `mode`.
 err_t fs_replace(const char *path, const void *data, size_t len, mode_t mode, why_t *why) MUST_USE;

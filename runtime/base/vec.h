@@ -41,7 +41,7 @@
         size_t low_ = 0, high_ = (v)->len;                      \
         while (low_ < high_) {                                  \
             size_t middle_ = (low_ + high_) / 2;                \
-            const __typeof__(*(v)->at) *it = &(v)->at[middle_]; \
+            const typeof(*(v)->at) *it = &(v)->at[middle_]; \
             if (is_before)                                      \
                 low_ = middle_ + 1;                             \
             else                                                \

@@ -20,7 +20,7 @@
 #define CATALOG_EXPIRED "expired" // the note of an entry whose copy was deleted
 
 #define CATALOG_EACH(item, msg, field)                                                      \
-    for (__typeof__(*(msg)->field) *item##_at = (msg)->field, item; /* NOLINT */            \
+    for (typeof(*(msg)->field) *item##_at = (msg)->field, item; /* NOLINT */                \
          item##_at && item##_at < (msg)->field + (msg)->n_##field && ((item) = *item##_at); \
          item##_at++)
 

@@ -671,8 +671,8 @@ size_t index_by_pod_node(const ProtobufCMessage *object, const char *ret_keys[IN
 // The key joins two strings, so it is kept in a place that outlives the call: this one and the one
 // before it, since an index compares what an object was with what it is.
 size_t index_by_service_name(const ProtobufCMessage *object, const char *ret_keys[INDEX_KEYS_MAX]) {
-    static _Thread_local char keys[2][KEY_MAX];
-    static _Thread_local unsigned turn;
+    static thread_local char keys[2][KEY_MAX];
+    static thread_local unsigned turn;
     const char *service = object_label(object, "kubernetes.io/service-name");
     if (!service) return 0;
     ret_keys[0] = key_of(object_meta_read(object)->namespace_, service, keys[++turn % 2]);

@@ -28,7 +28,7 @@ static struct {
 
 // In the confined process.
 static int keeper_fd = -1; // it carries new channels
-static _Thread_local int keeper_channel = -1;
+static thread_local int keeper_channel = -1;
 static pthread_key_t keeper_channel_key; // closes a thread's channel when the thread ends
 
 // ---- grants -------------------------------------------------------------------------------------
@@ -121,7 +121,7 @@ static void *serve_channel(void *arg) {
     return NULL;
 }
 
-static _Noreturn void serve(int socket, const keeper_grant_t *grants, size_t len) {
+[[noreturn]] static void serve(int socket, const keeper_grant_t *grants, size_t len) {
     // The other descriptors include the lock of the data folder.
     if (dup2(socket, KEEPER_FD) < 0) _exit(1);
     closefrom(KEEPER_FD + 1);
@@ -148,7 +148,7 @@ static _Noreturn void serve(int socket, const keeper_grant_t *grants, size_t len
 
 // ---- the confined process -----------------------------------------------------------------------
 // Not by the log: it may need the keeper.
-static _Noreturn void exit_without_keeper(void) {
+[[noreturn]] static void exit_without_keeper(void) {
     dprintf(STDERR_FILENO, "troupe: the keeper of this process is gone; exiting\n");
     _exit(1);
 }

@@ -11,7 +11,6 @@
 // holds up no other thread.
 #pragma once
 #include "runtime/base/why.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct {

@@ -22,7 +22,6 @@
 #include "runtime/base/arena.h"
 #include "runtime/base/check.h"
 #include "troupe/store.pb-c.h"
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -83,9 +83,9 @@ static bool take_amount(duration_cursor_t *c, int64_t *ret_nanos) {
                 fraction = fraction * 10 + (unsigned)(*c->at - '0'), scale *= 10;
     int64_t unit, nanos;
     if (!digits || !take_unit(c, &unit) || whole > INT64_MAX) return false;
-    if (__builtin_mul_overflow((int64_t)whole, unit, &nanos)) return false;
+    if (ckd_mul(&nanos, (int64_t)whole, unit)) return false;
     __int128 rest = (__int128)fraction * unit / (int64_t)scale;
-    return !__builtin_add_overflow(nanos, (int64_t)rest, ret_nanos);
+    return !ckd_add(ret_nanos, nanos, (int64_t)rest);
 }
 
 err_t duration_parse(const char *text, size_t len, int64_t *ret_nanos) {
@@ -97,8 +97,7 @@ err_t duration_parse(const char *text, size_t len, int64_t *ret_nanos) {
     int64_t sum = 0;
     while (c.at < c.end) {
         int64_t part;
-        if (!take_amount(&c, &part) || __builtin_add_overflow(sum, part, &sum))
-            return ERR_MALFORMED;
+        if (!take_amount(&c, &part) || ckd_add(&sum, sum, part)) return ERR_MALFORMED;
     }
     *ret_nanos = negative ? -sum : sum;
     return ERR_OK;

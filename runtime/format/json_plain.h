@@ -4,9 +4,9 @@
 
 // Bytes that do not go out as they are. Above 0x7f only E2 may begin what Go escapes (U+2028,
 // U+2029), and C0 a NUL: our strings are valid UTF-8.
-static const bool JSON_ESCAPED[256] = {
-    ['"'] = true, ['\\'] = true, ['<'] = true,  ['>'] = true,
-    ['&'] = true, [0xe2] = true, [0xc0] = true, [0 ... 0x1f] = true};
+static const bool JSON_ESCAPED[256] = {['"'] = true,  ['\\'] = true,      ['<'] = true,
+                                       ['>'] = true,  ['&'] = true,       [0xe2] = true,
+                                       [0xc0] = true, [0 ... 0x1f] = true};
 
 static inline size_t json_first_escaped(byte_vector_t c) {
     return byte_vector_first((c == '"') | (c == '\\') | (c == '<') | (c == '>') | (c == '&') |

@@ -15,11 +15,11 @@ static inline int number_hex_digit(char c) {
 // These return the nearest number that fits.
 static inline int64_t number_sum(int64_t a, int64_t b) {
     int64_t sum;
-    return !__builtin_add_overflow(a, b, &sum) ? sum : a < 0 ? INT64_MIN : INT64_MAX;
+    return !ckd_add(&sum, a, b) ? sum : a < 0 ? INT64_MIN : INT64_MAX;
 }
 static inline int64_t number_product(int64_t a, int64_t b) {
     int64_t product;
-    if (!__builtin_mul_overflow(a, b, &product)) return product;
+    if (!ckd_mul(&product, a, b)) return product;
     return (a < 0) != (b < 0) ? INT64_MIN : INT64_MAX;
 }
 static inline int64_t number_within(int64_t value, int64_t limit) { // of -limit and limit

@@ -364,9 +364,9 @@ static bool take_decimal(const char **text, config_decimal_t *ret) {
     for (; is_digit(*at) || (is_digit(at[!!*at]) && strchr(has_point ? "_" : "._", *at)); at++) {
         has_point |= *at == '.';
         if (!is_digit(*at)) continue;
-        if (__builtin_mul_overflow(ret->digits, 10, &ret->digits) ||
-            __builtin_add_overflow(ret->digits, *at - '0', &ret->digits) ||
-            __builtin_mul_overflow(ret->scale, has_point ? 10 : 1, &ret->scale))
+        if (ckd_mul(&ret->digits, ret->digits, 10) ||
+            ckd_add(&ret->digits, ret->digits, *at - '0') ||
+            ckd_mul(&ret->scale, ret->scale, has_point ? 10 : 1))
             return false;
     }
     bool is_number = at != *text;
@@ -403,7 +403,7 @@ static bool take_amount(const char **text, const unit_t *units, int64_t *ret) {
     for (const unit_t *u = units; u->suffix; u++) {
         if (strlen(u->suffix) != suffix_len || strncmp(end, u->suffix, suffix_len) != 0) continue;
         *text = end + suffix_len + strspn(end + suffix_len, " ");
-        if (__builtin_mul_overflow(count.digits, u->factor, ret)) return false;
+        if (ckd_mul(ret, count.digits, u->factor)) return false;
         *ret = *ret / count.scale + (*ret % count.scale != 0);
         return count.scale == 1 || u->factor > 1;
     }
@@ -444,7 +444,7 @@ err_t config_as_duration_ms(const node_t *n, const char *file, int64_t *ret, why
     }
     do {
         const char *from = at;
-        if (!take_amount(&at, units, &part) || __builtin_add_overflow(total, part, &total))
+        if (!take_amount(&at, units, &part) || ckd_add(&total, total, part))
             return wants_unit(n, file, from, units, guesses, "a duration such as 500ms or 1m30s",
                               why);
     } while (*at);

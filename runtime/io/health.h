@@ -8,7 +8,6 @@
 // kube-proxy's own pages are served, too: /healthz, /livez and /proxyMode.
 #pragma once
 #include "runtime/base/why.h"
-#include <stdbool.h>
 #include <stdint.h>
 
 // A load balancer asks this port whether the node has ready endpoints of the service.

@@ -140,7 +140,7 @@ static void unwatch_folder(machine_folder_t *f) {
 
 // Looks at the files that events name. *ret_all: events were lost, or are about the folder itself.
 static bool take_events(machine_folder_t *f, bool *ret_all) {
-    _Alignas(struct inotify_event) char events[16 * 1024];
+    alignas(struct inotify_event) char events[16 * 1024];
     arena_t arena = {0};
     bool changed = false;
     ssize_t len;

@@ -1,7 +1,6 @@
 // run_reports - names the files in the run folder in which a master's own jobs report failures.
 // `troupe status` prints them. The node's agent shows to other masters that they exist.
 #pragma once
-#include <stdbool.h>
 
 #define BACKUP_FAILURE_FILE      "backup-failed"    // why the last scheduled one failed
 #define MANIFEST_PROBLEMS_FILE   "manifests-failed" // a line for each problem

@@ -1,6 +1,5 @@
 // key_probe - finds out whether the holder of a key listens at a link's port.
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 // It needs no key that the other side accepts: only the holder of `server_key` can get as far in

@@ -3,7 +3,6 @@
 // A machine that has moved is refused too, until its old connection has timed out. Only a copy is
 // refused for longer. It must end, or it would take the other's place with old data.
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 // In each such refusal, and in the reason with which the copy's process exits.

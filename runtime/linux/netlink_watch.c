@@ -34,7 +34,7 @@ void netlink_watch_add_ipv6(int fd, netlink_watch_t what) {
 }
 
 size_t netlink_watch_read(int fd) {
-    _Alignas(struct nlmsghdr) char buf[WATCH_BUFFER_BYTES];
+    alignas(struct nlmsghdr) char buf[WATCH_BUFFER_BYTES];
     size_t transactions = 0;
     for (int i = 0; i < WATCH_READS_MAX; i++) {
         int len = (int)recv(fd, buf, sizeof buf, 0);

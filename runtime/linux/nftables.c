@@ -36,7 +36,7 @@ static int find_flags(const struct nlattr *attr, void *ret_flags) {
 
 // The kernel has answered when the call to send returns.
 static bool get_table(const char *family, const char *name, uint32_t *ret_flags) {
-    _Alignas(struct nlmsghdr) char buffer[BUFFER_BYTES];
+    alignas(struct nlmsghdr) char buffer[BUFFER_BYTES];
     CLEANUP(nftables_close_socket) int fd = open_socket();
     if (fd < 0) return false;
     struct nlmsghdr *message = mnl_nlmsg_put_header(buffer);
@@ -83,7 +83,7 @@ static void add_table(const struct nlmsghdr *message, text_t *out) {
 // marks the list as interrupted, which does not matter for the names of tables.
 void nftables_list_tables(text_t *out) {
     enum { LIST_BUFFER_BYTES = 32 * 1024 };
-    _Alignas(struct nlmsghdr) char buffer[LIST_BUFFER_BYTES];
+    alignas(struct nlmsghdr) char buffer[LIST_BUFFER_BYTES];
     CLEANUP(nftables_close_socket) int fd = open_socket();
     if (fd < 0) return;
     struct nlmsghdr *message = mnl_nlmsg_put_header(buffer);

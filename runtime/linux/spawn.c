@@ -24,8 +24,8 @@ static void set_files(const spawn_t *s, posix_spawn_file_actions_t *files) {
 }
 
 static void set_signals(const spawn_t *s, posix_spawnattr_t *attributes) {
-    static const short flags[] = {
-        [SPAWN_OWN_GROUP] = POSIX_SPAWN_SETPGROUP, [SPAWN_OWN_SESSION] = POSIX_SPAWN_SETSID};
+    static const short flags[] = {[SPAWN_OWN_GROUP] = POSIX_SPAWN_SETPGROUP,
+                                  [SPAWN_OWN_SESSION] = POSIX_SPAWN_SETSID};
     sigset_t blocked, defaults;
     sigemptyset(&blocked);
     if (s->blocked_signal) sigaddset(&blocked, s->blocked_signal);

@@ -16,7 +16,6 @@
 #include "runtime/base/vec.h"
 #include <errno.h>
 #include <pthread.h>
-#include <stdalign.h>
 #include <sys/eventfd.h>
 #include <unistd.h>
 #include <zmq.h>
@@ -63,9 +62,9 @@ struct bus_port {
     VEC(uint32_t) dirty; // those with a chain to send
     uint64_t received;   // parcels
     // What senders write has cache lines of its own; a waiting receiver polls the first.
-    _Alignas(64) _Atomic uint64_t pushed; // parcels
+    alignas(64) _Atomic uint64_t pushed; // parcels
     atomic_bool is_asleep;
-    _Alignas(64) pthread_mutex_t entrance_lock;
+    alignas(64) pthread_mutex_t entrance_lock;
     void *entrance; // PUSH
 };
 
@@ -315,7 +314,7 @@ void bus_flush(bus_port_t *port) {
     port->dirty.len = kept;
 }
 
-static _Thread_local bus_port_t *own; // the calling thread's
+static thread_local bus_port_t *own; // the calling thread's
 
 void bus_port_enter(bus_port_t *port) { own = port; }
 

@@ -380,7 +380,7 @@ static void troupe_open(troupe_t *t, const char *dir) {
 
 // ---- three members, each a process of its own, linked over ipc ----------------------------------
 // Our parent kills us, or takes us with it.
-static _Noreturn void wait_for_the_end(void) {
+[[noreturn]] static void wait_for_the_end(void) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     for (;;) pause();
 }

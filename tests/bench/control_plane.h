@@ -14,11 +14,11 @@ typedef struct {
     char folder[32];
 } control_plane_t;
 
-_Noreturn void bench_die(const char *what, const char *why);
+[[noreturn]] void bench_die(const char *what, const char *why);
 // `alone`: without the process's informers. The dispatchers are disk, store, api, control.
 void control_plane_start(control_plane_t *c, bool alone);
 // Stops it and replaces this program by one that removes its folder: call last.
-_Noreturn void control_plane_end(control_plane_t *c);
+[[noreturn]] void control_plane_end(control_plane_t *c);
 
 // JSON of an object of namespace default or none; with a subresource it is an update of that.
 void control_plane_create(control_plane_t *c, const char *json, const char *subresource);

@@ -50,7 +50,7 @@ typedef struct {
     pthread_t thread;
 } writer_t;
 
-static _Noreturn void die(const char *what, const char *why) {
+[[noreturn]] static void die(const char *what, const char *why) {
     fprintf(stderr, "store_ledger: %s: %s\n", what, why);
     _exit(2);
 }

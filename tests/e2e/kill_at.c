@@ -11,7 +11,6 @@
 #include <fcntl.h>
 #include <regex.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,8 +31,7 @@ typedef struct {
     uint64_t flags; // not 0: the call counts only with one of these bits
 } step_call_t;
 
-#define CALL(name, ...) \
-    { SYS_##name, #name, __VA_ARGS__ }
+#define CALL(name, ...) {SYS_##name, #name, __VA_ARGS__}
 static const step_call_t calls[] = {
     CALL(openat, 1, 2, O_CREAT),
     CALL(mkdirat, 1),

@@ -55,7 +55,7 @@ static bool await_states(const char *a, const char *b) {
 
 // Each write has a block of its own, in another extent of DRBD's log than the one before.
 static void begin_write(size_t side, size_t line) {
-    _Alignas(BLOCK) static char block[BLOCK];
+    alignas(BLOCK) static char block[BLOCK];
     last_offset = (off_t)(line % 4 << 22) + (off_t)line * BLOCK;
     if ((writers[side] = fork())) return;
     memset(block, (int)line, sizeof block);

@@ -7,7 +7,6 @@
 // threshold of eviction, and "web ok|failed MS" for each request.
 #include <arpa/inet.h>
 #include <pthread.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -50,7 +50,7 @@ static bool is_exempt(const deciding_t *d) {
         for (size_t i = 0; i < found.len; i++) {                                          \
             type config = (type)found.at[i];                                              \
             for (size_t j = 0; j < config->n_webhooks; j++) {                             \
-                const __auto_type hook = config->webhooks[j];                             \
+                auto const hook = config->webhooks[j];                                    \
                 *next++ = (hook_t){configuration,                                         \
                                    config->metadata->name,                                \
                                    {WEBHOOK_OF(hook), .reinvocation_policy = (repeats)}}; \

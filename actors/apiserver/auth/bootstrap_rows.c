@@ -7,11 +7,10 @@
 #define EVERY  "create delete deletecollection get list patch update watch"
 
 #define MAY(verbs_, groups_, resources_) \
-    { .verbs = (verbs_), .groups = (groups_), .resources = (resources_) }
+    {.verbs = (verbs_), .groups = (groups_), .resources = (resources_)}
 #define NAMED(verbs_, groups_, resources_, names_) \
-    { .verbs = (verbs_), .groups = (groups_), .resources = (resources_), .names = (names_) }
-#define PATHS(verbs_, urls_) \
-    { .verbs = (verbs_), .urls = (urls_) }
+    {.verbs = (verbs_), .groups = (groups_), .resources = (resources_), .names = (names_)}
+#define PATHS(verbs_, urls_) {.verbs = (verbs_), .urls = (urls_)}
 
 const bootstrap_row_t bootstrap_cluster_roles[] = {
     {.role = "admin", .sum_of = "admin"},

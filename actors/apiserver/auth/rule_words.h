@@ -11,10 +11,8 @@
 #define GROUP(...) WORDS(n_apigroups, apigroups, __VA_ARGS__)
 #define ON(...)    WORDS(n_resources, resources, __VA_ARGS__)
 #define PATHS(...) WORDS(n_nonresourceurls, nonresourceurls, __VA_ARGS__)
-#define RULE(...)                                                            \
-    &(const Rbac__PolicyRule) {                                              \
-        PROTOBUF_C_MESSAGE_INIT(&rbac__policy_rule__descriptor), __VA_ARGS__ \
-    }
+#define RULE(...) \
+    &(const Rbac__PolicyRule){PROTOBUF_C_MESSAGE_INIT(&rbac__policy_rule__descriptor), __VA_ARGS__}
 #define RULES(name) static const Rbac__PolicyRule *const name[]
 #define READ        "get", "list", "watch"
 #define WRITE       "create", "update", "patch"

@@ -208,8 +208,8 @@ static warnings_t with_annotations(const deciding_t *d) {
 
 void request_decide(arena_t *arena, const request_t *r, const present_t *present,
                     const world_t *world, decision_t *ret) {
-    static bool (*const stages[])(deciding_t * d) = {decode,   mutate, follow_name, fill_defaults,
-                                                     validate, admit,  commit};
+    static bool (*const stages[])(deciding_t *d) = {decode,   mutate, follow_name, fill_defaults,
+                                                    validate, admit,  commit};
     assert(!present->exists || present->obj);
     deciding_t d = {.arena = arena,
                     .r = r,

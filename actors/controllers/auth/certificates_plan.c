@@ -19,8 +19,8 @@ enum {
 typedef Certificates__CertificateSigningRequestSpec csr_plan_spec_t;
 typedef Certificates__CertificateSigningRequestCondition csr_plan_condition_t;
 
-const char *const csr_right_names[CSR_RIGHTS] = {
-    [CSR_OWN_NODE] = "selfnodeclient", [CSR_ANY_NODE] = "nodeclient"};
+const char *const csr_right_names[CSR_RIGHTS] = {[CSR_OWN_NODE] = "selfnodeclient",
+                                                 [CSR_ANY_NODE] = "nodeclient"};
 
 // ---- usages -------------------------------------------------------------------------------------
 // Exactly these; "key encipherment" may be missing, as for keys that are not RSA.

@@ -409,10 +409,10 @@ static void report_unapproved(controller_t *c, const Custom__Object *chart, cons
 // An earlier release of Troupe has accepted any user's object while the setting was off. One that
 // admission has not checked, and that no Job has used, must not run when the setting is turned on.
 static void mark_unchecked(controller_t *c, const helm_found_t *found) {
-    const Custom__Object *const objects[] = {
-        [HELM_CHARTS] = found->chart, [HELM_CONFIGS] = found->config};
-    static const char *const proofs_of_use[] = {
-        [HELM_CHARTS] = HELM_HASH_KEY, [HELM_CONFIGS] = HELM_CONFIG_KEY};
+    const Custom__Object *const objects[] = {[HELM_CHARTS] = found->chart,
+                                             [HELM_CONFIGS] = found->config};
+    static const char *const proofs_of_use[] = {[HELM_CHARTS] = HELM_HASH_KEY,
+                                                [HELM_CONFIGS] = HELM_CONFIG_KEY};
     for (helm_kind_t kind = 0; kind < HELM_KINDS; kind++) {
         const Custom__Object *object = objects[kind];
         if (!object || object_annotation(&object->base, HELM_UNAPPROVED_KEY) ||

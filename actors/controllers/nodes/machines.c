@@ -55,8 +55,9 @@ static void ask(controller_t *c, machine_memory_t *memory, const machine_object_
 
 static void tell_refusal(controller_t *c, machine_memory_t *memory, const machine_object_t *m,
                          const char *why) {
-    static const char *const verbs[] = {
-        [MACHINES_ADD] = "add", [MACHINES_PROMOTE] = "promote", [MACHINES_REMOVE] = "remove"};
+    static const char *const verbs[] = {[MACHINES_ADD] = "add",
+                                        [MACHINES_PROMOTE] = "promote",
+                                        [MACHINES_REMOVE] = "remove"};
     const char *text =
         arena_printf(controller_arena(c), "The store does not %s this member yet: %s",
                      verbs[memory->step], why);

@@ -126,7 +126,7 @@ static void perform(controller_t *c, const Apps__DaemonSet *set, daemonset_memor
         case DAEMONSET_CREATE:
             controller_create(c, controller_kind(c, PODS), &a->made->base);
             break;
-        case DAEMONSET_REPLACE: replace(c, set, m, a); __attribute__((fallthrough));
+        case DAEMONSET_REPLACE: replace(c, set, m, a); [[fallthrough]];
         case DAEMONSET_DELETE:
             controller_delete(c, controller_kind(c, PODS), meta->namespace_, meta->name,
                               &(api_delete_options_t){.uid = meta->uid});

@@ -2,7 +2,6 @@
 // entries are beyond the limit. Pure. Entries are ReplicaSets for a Deployment; for a StatefulSet
 // or a DaemonSet they are ControllerRevisions.
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

@@ -5,7 +5,6 @@
 // address must be free for as long as it was taken, up to ten minutes. So a clone does not take it
 // while the original restarts. A master that holds it keeps it.
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 typedef struct {

@@ -11,7 +11,6 @@
 // new owner repeats its announcement, because the old kernel still answers ARP.
 #pragma once
 #include "troupe/store.pb-c.h"
-#include <stdbool.h>
 
 enum {
     ADDRESS_LEASE_ASK_MS = 50,

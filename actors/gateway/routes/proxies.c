@@ -33,12 +33,15 @@ static void done(actor_t *me, gateway_request_t *r) {
     record_unref(&state_of(r)->service);
 }
 
-#define PROXY_HANDLER(start_fn)                                                           \
-    {                                                                                     \
-        .reads_body = true, .state_size = sizeof(gateway_proxied_t), .start = (start_fn), \
-        .replies = {{&api__exec_output__descriptor, on_output}}, .on_end = on_end,        \
-        .on_upgraded = on_upgraded, .on_ready = on_ready, .done = done                    \
-    }
+#define PROXY_HANDLER(start_fn)                               \
+    {.reads_body = true,                                      \
+     .state_size = sizeof(gateway_proxied_t),                 \
+     .start = (start_fn),                                     \
+     .replies = {{&api__exec_output__descriptor, on_output}}, \
+     .on_end = on_end,                                        \
+     .on_upgraded = on_upgraded,                              \
+     .on_ready = on_ready,                                    \
+     .done = done}
 
 // ---- programs in pods ---------------------------------------------------------------------------
 static void send_to_slash(gateway_request_t *r) {

@@ -9,8 +9,9 @@ enum { NODES_MAX = 32 };
 
 const char *replacing_read(arena_t *arena, const char *path, bytes_t body,
                            replacing_request_t *ret) {
-    static const char *const steps[] = {
-        [REPLACING_CHECK] = "check", [REPLACING_KEY] = "key", [REPLACING_VOLUMES] = "volumes"};
+    static const char *const steps[] = {[REPLACING_CHECK] = "check",
+                                        [REPLACING_KEY] = "key",
+                                        [REPLACING_VOLUMES] = "volumes"};
     char *name = arena_strdup(arena, path);
     const char *role = strsep(&name, "/"), *why = NULL;
     node_t *tree = NULL;

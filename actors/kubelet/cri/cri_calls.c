@@ -34,16 +34,12 @@ typedef struct {
     call_class_t class;
     const char *operation; // its label in metrics; NULL: it is not counted
 } cri_route_t;
-#define CRI(service, name, request, class)                                             \
-    {                                                                                  \
-        &cri__##request##_request__descriptor, &cri__##request##_response__descriptor, \
-            "/runtime.v1." service "/" name, class, #request                           \
-    }
-#define TASKS(name, request, response)                                         \
-    {                                                                          \
-        &containerd__##request##_request__descriptor, &response##__descriptor, \
-            "/containerd.services.tasks.v1.Tasks/" name, CALL_LIGHT            \
-    }
+#define CRI(service, name, request, class)                                          \
+    {&cri__##request##_request__descriptor, &cri__##request##_response__descriptor, \
+     "/runtime.v1." service "/" name, class, #request}
+#define TASKS(name, request, response)                                      \
+    {&containerd__##request##_request__descriptor, &response##__descriptor, \
+     "/containerd.services.tasks.v1.Tasks/" name, CALL_LIGHT}
 static const cri_route_t routes[] = {
     CRI("RuntimeService", "Version", version, CALL_LIGHT),
     CRI("RuntimeService", "Status", status, CALL_LIGHT),
@@ -335,7 +331,7 @@ static void on_answer(void *arg, const grpc_result_t *result) {
     call_queue_end(&self->queue[call->route->class], call->namespace_name, &self->call_shares);
     make_room(me, call);
     // The end also frees a share of its namespace, or the folder's registry for a pull.
-    for (call_class_t class = 0; class < CALL_CLASSES; class ++) cri_calls_begin_next(me, class);
+    for (call_class_t class = 0; class < CALL_CLASSES; class++) cri_calls_begin_next(me, class);
     call_done(&call);
     if (self->needs_restart && !imap_len(&self->calls))
         cri_daemon_restart(me, "containerd cannot finish the removal of a container");
@@ -513,8 +509,7 @@ static void collect_metrics(actor_t *me, metrics_sink_t *sink) {
 
 void cri_calls_init(actor_t *me) {
     runtime_t *self = actor_state(me);
-    for (int class = 0; class < CALL_CLASSES; class ++)
-        self->queue[class].places = class_max[class];
+    for (int class = 0; class < CALL_CLASSES; class++) self->queue[class].places = class_max[class];
     self->call_shares =
         (shares_t){.max = GRPC_CALLS_MAX - DIRECT_CALLS_MAX, .reserve = CALLS_RESERVE};
     metrics_set_collector(me, collect_metrics);
@@ -530,7 +525,7 @@ void cri_calls_done(actor_t *me) {
         call_done(&call);
     }
     imap_done(&self->calls);
-    for (int class = 0; class < CALL_CLASSES; class ++) {
+    for (int class = 0; class < CALL_CLASSES; class++) {
         for (size_t i = 0; i < self->queue[class].waiting.len; i++) {
             cri_call_t *call = self->queue[class].waiting.at[i].call;
             call_done(&call);

@@ -34,7 +34,7 @@ static err_t mount_tmpfs(void *arg, why_t *why) {
     unsigned mode = (s->mode ? s->mode : 0777) | (has_group(s) ? S_ISGID : 0);
     snprintf(options, sizeof options, "mode=%o%s%s,noswap", mode, owner, size);
     // Secrets stay out of the swap space. Linux before 6.4 refuses the option, and logs that.
-    static _Thread_local bool lacks_noswap;
+    static thread_local bool lacks_noswap;
     if (!lacks_noswap && mount("tmpfs", s->path, "tmpfs", 0, options) == 0) return ERR_OK;
     lacks_noswap |= errno == EINVAL;
     *strrchr(options, ',') = 0;

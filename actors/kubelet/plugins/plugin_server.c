@@ -38,7 +38,7 @@ struct plugin_server {
 
 // ---- replies ------------------------------------------------------------------------------------
 #define HEADER(name, value) \
-    { (uint8_t *)(name), (uint8_t *)(value), sizeof(name) - 1, strlen(value), NGHTTP2_NV_FLAG_NONE }
+    {(uint8_t *)(name), (uint8_t *)(value), sizeof(name) - 1, strlen(value), NGHTTP2_NV_FLAG_NONE}
 
 static void refuse(server_link_t *link, int32_t stream, const char *code, const char *why) {
     text_t message = {.arena = actor_arena(link->server->me)};

@@ -46,7 +46,7 @@ static void ask_object(actor_t *me, size_t at) {
     bool is_list = o->kind == OBJECT_SERVICES, is_class = o->kind == OBJECT_RUNTIME_CLASS;
     const char *ns = o->kind == OBJECT_MASTER               ? "default"
                      : o->kind == OBJECT_VOLUME || is_class ? NULL
-                     : o->kind == OBJECT_DNS                ? "kube-system"
+                     : o->kind == OBJECT_DNS ? "kube-system"
                                              : or_empty(self->pod->metadata->namespace_);
     Api__Resource resource =
         api_resource(kind_find(is_class ? "node.k8s.io" : "", "v1", kinds[o->kind]), ns,

@@ -67,7 +67,7 @@ static uint32_t group_in(const struct nlattr *groups) {
 }
 
 static drbd_family_t find_family(int fd) {
-    _Alignas(struct nlmsghdr) char buf[MESSAGE_BYTES] = {0};
+    alignas(struct nlmsghdr) char buf[MESSAGE_BYTES] = {0};
     struct nlmsghdr *message = begin_request(buf, GENL_ID_CTRL, CTRL_CMD_GETFAMILY);
     mnl_attr_put_strz(message, CTRL_ATTR_FAMILY_NAME, "drbd");
     drbd_family_t family = {0};
@@ -121,7 +121,7 @@ static void put_options(struct nlmsghdr *message, const char *secret, bool can_c
 err_t drbd_netlink_connect(const char *resource, const Replicas__Link *link, const char *secret,
                            why_t *why) {
     assert(strlen(resource) + strlen(secret) < MESSAGE_BYTES / 2);
-    _Alignas(struct nlmsghdr) char buf[MESSAGE_BYTES] = {0};
+    alignas(struct nlmsghdr) char buf[MESSAGE_BYTES] = {0};
     CLEANUP(close_fdp) int fd = open_socket();
     const drbd_family_t family = find_family(fd);
     if (!family.id) return why_errno(why, errno, "find DRBD's netlink interface");

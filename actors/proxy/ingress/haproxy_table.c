@@ -4,13 +4,12 @@
 
 enum { PART_MAX_BYTES = 2000 };
 
-// The assembler copies the file; CMake names it as a dependency of this source.
-__asm__(".section .rodata\n.global haproxy_table_lua\nhaproxy_table_lua:\n"
-        ".incbin \"" SCRIPT_PATH "\"\n.byte 0\n.previous\n");
-extern const char haproxy_table_lua[];
+static const char SCRIPT[] = {
+#embed "gateway_api.lua" suffix(, 0)
+};
 
 const char *haproxy_table_script(arena_t *arena, const char *path) {
-    return arena_printf(arena, "local TABLE = '%s' %s", path, haproxy_table_lua);
+    return arena_printf(arena, "local TABLE = '%s' %s", path, SCRIPT);
 }
 
 static void add_row(text_t *out, map_t *parts, const char *key, const char *value) {

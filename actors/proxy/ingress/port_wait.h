@@ -4,7 +4,6 @@
 // them then, that server could not start again. A file in the run folder marks the ports, so the
 // wait outlasts a restart of Troupe, and an administrator can end it.
 #pragma once
-#include <stdbool.h>
 #include <stdint.h>
 
 #define PORT_WAIT_FILE "ingress-port-taken" // in the run folder

@@ -22,7 +22,7 @@ typedef struct {
     struct nlmsghdr *last; // NULL: the batch is empty
     struct nlattr *list;   // of the elements in the last message
     const char *set;       // that gets them; NULL: the last message is of another type
-    _Alignas(struct nlmsghdr) char at[BATCH_BYTES + SPARE_BYTES];
+    alignas(struct nlmsghdr) char at[BATCH_BYTES + SPARE_BYTES];
 } nft_batch_t;
 
 // ---- transactions -------------------------------------------------------------------------------

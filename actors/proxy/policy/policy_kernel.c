@@ -17,7 +17,7 @@ enum { BUFFER_BYTES = 8192, READS_MAX = 1024 };
 
 // The kernel prepares the first part of a dump while it receives the request, so nothing blocks.
 bool policy_kernel_has_rules(void) {
-    _Alignas(struct nlmsghdr) char buf[BUFFER_BYTES] = {0};
+    alignas(struct nlmsghdr) char buf[BUFFER_BYTES] = {0};
     CLEANUP(nftables_close_socket)
     int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_NETFILTER);
     struct nlmsghdr *header = mnl_nlmsg_put_header(buf);
@@ -42,7 +42,7 @@ static bool is_about_table(const struct nlmsghdr *header) {
 }
 
 void policy_kernel_read_commits(int fd, policy_commits_t *commits) {
-    _Alignas(struct nlmsghdr) char buf[BUFFER_BYTES];
+    alignas(struct nlmsghdr) char buf[BUFFER_BYTES];
     for (int i = 0; i < READS_MAX; i++) {
         int len = (int)recv(fd, buf, sizeof buf, 0);
         if (len < 0 && errno != ENOBUFS) break;

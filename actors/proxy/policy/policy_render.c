@@ -19,8 +19,8 @@ static const family_words_t families[] = {{IP_V4, '4', "ip", "ipv4_addr", "ct or
                                            "ct reply ip6 saddr", "ip6 hoplimit"}};
 #define EACH_FAMILY(f) for (const family_words_t *f = families; f < families + 2; f++) // NOLINT
 
-static const char *const direction_words[] = {
-    [POLICY_INGRESS] = POLICY_INGRESS_CHAIN, [POLICY_EGRESS] = "egress"};
+static const char *const direction_words[] = {[POLICY_INGRESS] = POLICY_INGRESS_CHAIN,
+                                              [POLICY_EGRESS] = "egress"};
 
 typedef enum {
     COST_RULES,

@@ -1,7 +1,8 @@
 #include "actors/proxy/policy/policy_table.h"
 
-static const char *const kind_words[] = {
-    [POLICY_OBJECT_SET] = "set", [POLICY_OBJECT_MAP] = "map", [POLICY_OBJECT_CHAIN] = "chain"};
+static const char *const kind_words[] = {[POLICY_OBJECT_SET] = "set",
+                                         [POLICY_OBJECT_MAP] = "map",
+                                         [POLICY_OBJECT_CHAIN] = "chain"};
 
 void policy_table_done(policy_table_t *table) {
     vec_done(&table->objects);

@@ -62,7 +62,7 @@ void policy_waiters_done(policy_waiters_t *waiters) {
 
 static const char *cause_of(const policy_waiter_t *waiter) {
     return waiter->is_rendered ? "nft has not written them yet"
-           : waiter->is_due    ? "the status of another pod still has its address"
+           : waiter->is_due ? "the status of another pod still has its address"
                             : "nft still writes an earlier change, or the API server has not sent "
                               "the pod's address and the policies yet";
 }

@@ -1,6 +1,5 @@
 // restore_plan - decides whether a machine may restore a backup, and under which identity. Pure.
 #pragma once
-#include <stdbool.h>
 
 typedef struct {
     // The file:

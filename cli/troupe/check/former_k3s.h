@@ -4,14 +4,14 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
-#define IMPORT_FOLDER          "import"                      // in the data folder
-#define IMPORT_EXPORT          IMPORT_FOLDER "/objects.json" // exists until the store has the objects
-#define IMPORT_IMAGES_FILE     "images/from-k3s.tar"
-#define IMPORT_K3S_DATA        "/var/lib/rancher/k3s"
-#define K3S_SOCKET             "/run/k3s/containerd/containerd.sock"
+#define IMPORT_FOLDER      "import"                      // in the data folder
+#define IMPORT_EXPORT      IMPORT_FOLDER "/objects.json" // exists until the store has the objects
+#define IMPORT_IMAGES_FILE "images/from-k3s.tar"
+#define IMPORT_K3S_DATA    "/var/lib/rancher/k3s"
+#define K3S_SOCKET         "/run/k3s/containerd/containerd.sock"
 // Has the path of k3s' data folder. It is hidden, so that `troupe reset` does not take it for the
 // file of another program.
-#define IMPORT_K3S_RECORD      IMPORT_FOLDER "/.k3s-data"
+#define IMPORT_K3S_RECORD  IMPORT_FOLDER "/.k3s-data"
 
 // While this ConfigMap of kube-system exists, the volumes are in k3s' folder.
 #define IMPORT_UNFINISHED_NAME "troupe-import"

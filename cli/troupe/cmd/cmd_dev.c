@@ -25,7 +25,7 @@ typedef struct {
 } dev_flags_t;
 
 #define OPTION(name, type, member, value, help) \
-    { name, 0, type, offsetof(dev_flags_t, member), value, help }
+    {name, 0, type, offsetof(dev_flags_t, member), value, help}
 static const option_t options[] = {
     OPTION("containers", OPTION_FLAG, cluster.shape.has_containers, NULL,
            "nodes that run real containers"),

@@ -93,8 +93,8 @@ static err_t list(client_t *client, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
-static err_t delete (client_t *client, arena_t *arena, const char *const *tokens, size_t len,
-                     why_t *why) {
+static err_t delete(client_t *client, arena_t *arena, const char *const *tokens, size_t len,
+                    why_t *why) {
     err_t err = ERR_OK;
     for (size_t i = 0; !err && i < len; i++) {
         if (strcspn(tokens[i], ".") != BOOTSTRAP_ID_LEN)
@@ -139,7 +139,7 @@ err_t cmd_token(int argc, char **argv, why_t *why) {
     if (!err)
         err = is_create ? create(&client, &arena, &args, why)
               : is_list ? list(client, &arena, why)
-                        : delete (client, &arena, words + 1, len - 1, why);
+                        : delete(client, &arena, words + 1, len - 1, why);
     client_destroy(&client);
     arena_done(&arena);
     return err;

@@ -82,7 +82,7 @@ static void pass_signal(detached_follower_t *f, int signal_fd, pid_t pid) {
 }
 
 // A shell ends a loop only if the program has ended by the signal.
-static _Noreturn void end_by_signal(int number) {
+[[noreturn]] static void end_by_signal(int number) {
     sigset_t all;
     sigfillset(&all);
     (void)signal(number, SIG_DFL);
@@ -92,7 +92,7 @@ static _Noreturn void end_by_signal(int number) {
 }
 
 // ---- the end ------------------------------------------------------------------------------------
-static _Noreturn void end_as_command(detached_follower_t *f, const detached_target_t *target) {
+[[noreturn]] static void end_as_command(detached_follower_t *f, const detached_target_t *target) {
     if (f->line.len) show_line(f);
     show_note(f, "");
     if (f->exit_code >= 0 && !ferror(stdout)) detached_log_add(f->log_fd, DETACHED_SHOWN, "");

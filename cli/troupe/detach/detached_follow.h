@@ -10,4 +10,4 @@ typedef struct {
 
 // Passes SIGINT, SIGTERM and SIGQUIT on, and ends this process as the command has ended. Any other
 // signal that ends this process, such as SIGHUP, leaves a detached command running.
-_Noreturn void detached_follow(const detached_target_t *target);
+[[noreturn]] void detached_follow(const detached_target_t *target);

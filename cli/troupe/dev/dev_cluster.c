@@ -146,7 +146,7 @@ static err_t run_processes(dev_cluster_t *c, const dev_options_t *o, const char 
                       why);
 }
 
-static _Noreturn void be_parent(dev_cluster_t *c, const dev_options_t *o, int status_fd) {
+[[noreturn]] static void be_parent(dev_cluster_t *c, const dev_options_t *o, int status_fd) {
     const char *log = o->logs_to_stderr ? NULL : path_of(c, DEV_LOG);
     why_t why;
     detach(log);

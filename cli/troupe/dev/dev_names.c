@@ -58,7 +58,7 @@ static void remove_leftovers(const char *link) {
 }
 
 // ---- starting -----------------------------------------------------------------------------------
-static _Noreturn void await_child(pid_t pid, int ready_fd) {
+[[noreturn]] static void await_child(pid_t pid, int ready_fd) {
     char ready;
     if (read(ready_fd, &ready, 1) == 1) _exit(0);
     const int code = spawn_wait(pid);

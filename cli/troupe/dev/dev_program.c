@@ -39,7 +39,7 @@ static void redirect(const char *log) {
     dup2(output, STDERR_FILENO);
 }
 
-static _Noreturn void become(const dev_launch_t *launch) {
+[[noreturn]] static void become(const dev_launch_t *launch) {
     const char *const *argv = launch->argv;
     sigset_t none;
     sigemptyset(&none);

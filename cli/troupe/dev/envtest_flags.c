@@ -29,12 +29,9 @@ typedef struct {
 
 #define OWNER_PLUGIN "OwnerReferencesPermissionEnforcement" // the only one that is off by default
 #define API(member)  offsetof(envtest_apiserver_flags_t, member)
-#define ALWAYS(name, words, reason) \
-    { name, FLAG_ONE_OF, 0, " " words " ", reason }
-#define ALWAYS_SWITCH(name, word, reason) \
-    { name, FLAG_ONE_OF, 0, " " word " ", reason, true }
-#define IGNORED_SWITCH(name) \
-    { name, FLAG_IGNORED, .is_boolean = true }
+#define ALWAYS(name, words, reason)       {name, FLAG_ONE_OF, 0, " " words " ", reason}
+#define ALWAYS_SWITCH(name, word, reason) {name, FLAG_ONE_OF, 0, " " word " ", reason, true}
+#define IGNORED_SWITCH(name)              {name, FLAG_IGNORED, .is_boolean = true}
 
 // clang-format off
 static const envtest_flag_t apiserver_flags[] = {

@@ -34,7 +34,7 @@ static bool step_option(size_t index, option_t *ret) {
 }
 
 #define OPTION(name, type, member, value, help) \
-    { name, 0, type, offsetof(explore_flags_t, member), value, help }
+    {name, 0, type, offsetof(explore_flags_t, member), value, help}
 static const option_t options[] = {
     OPTION("setup", OPTION_STRINGS, setup, "FILE", "objects that exist before the program starts"),
     OPTION("check", OPTION_STRING, check, "COMMAND", "must succeed at the end of each run"),
@@ -192,7 +192,7 @@ static err_t explore(arena_t *arena, const explore_flags_t *f, explorer_options_
     return err;
 }
 
-static _Noreturn void be_job(arena_t *arena, const explore_flags_t *f, explorer_options_t *o) {
+[[noreturn]] static void be_job(arena_t *arena, const explore_flags_t *f, explorer_options_t *o) {
     why_t why;
     o->scenario.shows_output = false;
     const err_t err = freopen("/dev/null", "w", stdout) ? explore(arena, f, o, NULL, &why)

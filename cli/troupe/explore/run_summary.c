@@ -116,7 +116,7 @@ static bool is_orphan(map_t *doomed, const object_facts_t *old, const object_fac
     const bool is_new_orphan = !old && map_get(doomed, o->owner_uid);
     const bool was_orphan = map_get(doomed, o->uid) == doomed;
     if (is_new_orphan) map_put(doomed, o->uid, doomed);
-    if (!is_new_orphan && !was_orphan && !is_live(new) && !(new &&new->is_held) && *o->uid)
+    if (!is_new_orphan && !was_orphan && !is_live(new) && !(new && new->is_held) && *o->uid)
         map_put(doomed, o->uid, (void *)o);
     return is_new_orphan || was_orphan;
 }

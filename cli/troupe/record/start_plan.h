@@ -3,7 +3,6 @@
 // What is missing founds nothing. A start waits for what comes at once and by itself, as a mount
 // does. It does not wait for files: a person may be copying them back, and it would find half.
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 
 typedef struct {

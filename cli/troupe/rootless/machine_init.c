@@ -120,7 +120,7 @@ static err_t run(const char *const *argv, const char *log, why_t *why) {
     return ERR_UNAVAILABLE;
 }
 
-static _Noreturn void shut_down(arena_t *arena, const machine_init_t *init) {
+[[noreturn]] static void shut_down(arena_t *arena, const machine_init_t *init) {
     const topology_vars_t vars = {.data = SITE_DATA, .run = RUN, .config = SITE_CONFIG};
     why_t why;
     (void)!shutdown_pods(arena, &vars, &why);
@@ -128,7 +128,7 @@ static _Noreturn void shut_down(arena_t *arena, const machine_init_t *init) {
     _exit(0);
 }
 
-_Noreturn void machine_init_run(const machine_init_t *init) {
+[[noreturn]] void machine_init_run(const machine_init_t *init) {
     arena_t arena = {0};
     why_t why = {0};
     char go;

@@ -15,4 +15,4 @@ typedef struct {
 } machine_init_t;
 
 // Call it as process 1 of new namespaces. SIGTERM stops the pods and Troupe, and then ends it.
-_Noreturn void machine_init_run(const machine_init_t *init);
+[[noreturn]] void machine_init_run(const machine_init_t *init);

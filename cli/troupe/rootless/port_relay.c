@@ -96,7 +96,7 @@ static void accept_connection(int listener, const relay_row_t *row) {
 
 // ---- the process --------------------------------------------------------------------------------
 
-static _Noreturn void serve(struct pollfd *fds, relay_rows_t *rows) {
+[[noreturn]] static void serve(struct pollfd *fds, relay_rows_t *rows) {
     for (;;) {
         poll(fds, rows->len, -1);
         for (size_t i = 0; i < rows->len; i++)

@@ -204,7 +204,7 @@ static err_t boot_all(site_t *s, why_t *why) {
 }
 
 // A client has threads and may wait. The site must have none, and must not wait long.
-static _Noreturn void keep_ports(const site_t *s, pid_t site) {
+[[noreturn]] static void keep_ports(const site_t *s, pid_t site) {
     for (size_t i = 0; i < s->machines.len; i++) close(s->machines.at[i].lock_fd);
     log_set_level(LOG_LEVEL_ERROR);
     port_forwards_t *forwards =

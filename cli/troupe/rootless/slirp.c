@@ -13,7 +13,7 @@
 enum { ANSWER_MAX_BYTES = 4096, ANSWER_MAX_NODES = 64, ANSWER_TIMEOUT_S = 5 };
 
 // Pods must not reach what the user runs on loopback.
-static _Noreturn void become_slirp(const char *folder, pid_t site, int socket_fd) {
+[[noreturn]] static void become_slirp(const char *folder, pid_t site, int socket_fd) {
     arena_t arena = {0};
     (void)unlink(arena_printf(&arena, "%s/" SITE_SLIRP, folder));
     const char *const argv[] = {"slirp4netns",
@@ -31,7 +31,7 @@ static _Noreturn void become_slirp(const char *folder, pid_t site, int socket_fd
 }
 
 // Each byte from the site starts the program, which then sends "1". Its exit is reported by "x".
-static _Noreturn void keep_slirp(const char *folder, pid_t site, int socket_fd) {
+[[noreturn]] static void keep_slirp(const char *folder, pid_t site, int socket_fd) {
     for (char go; read(socket_fd, &go, 1) == 1;) {
         const pid_t pid = spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL}, NULL);
         if (!pid) become_slirp(folder, site, socket_fd);

@@ -70,7 +70,7 @@ static err_t write_map(pid_t pid, const char *kind, unsigned own, why_t *why) {
 }
 
 // Only a process outside of the namespace can write its maps.
-static _Noreturn void be_mapper(pid_t pid, int socket_fd) {
+[[noreturn]] static void be_mapper(pid_t pid, int socket_fd) {
     why_t why = {0};
     char go;
     if (read(socket_fd, &go, 1) != 1) _exit(1);

@@ -75,8 +75,7 @@ static cel_value_t validate(cel_run_t *run, const cel_value_t *a, size_t len) {
     static cel_value_t form_##name(cel_run_t *run, const cel_value_t *a, size_t len) { \
         return form(#name);                                                            \
     }
-#define ROW(name) \
-    { "format." #name, form_##name, 0, 0, .is_global = true }
+#define ROW(name) {"format." #name, form_##name, 0, 0, .is_global = true}
 FORM(dns1123Label)
 FORM(dns1123Subdomain)
 FORM(dns1035Label)

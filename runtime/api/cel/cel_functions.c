@@ -39,7 +39,7 @@ static cel_value_t in(cel_run_t *run, const cel_value_t *a, size_t len) {
     return cel_of_bool(false);
 }
 
-static cel_value_t not(cel_run_t * run, const cel_value_t *a, size_t len) {
+static cel_value_t not(cel_run_t *run, const cel_value_t *a, size_t len) {
     return a->type == CEL_BOOL ? cel_of_bool(!a->is_true) : cel_no_overload(run);
 }
 
@@ -170,20 +170,20 @@ static bool make_doubles(const cel_value_t *a, double ret[2]) {
     return true;
 }
 
-#define CALCULATION(name, sign, builtin, others)                                        \
+#define CALCULATION(name, sign, checked, others)                                        \
     static cel_value_t name(cel_run_t *run, const cel_value_t *a, size_t len) {         \
         cel_value_t v = {.type = a[0].type};                                            \
         double reals[2];                                                                \
         if (a[0].type == a[1].type && v.type == CEL_INT)                                \
-            return builtin(a[0].integer, a[1].integer, &v.integer) ? overflow(run) : v; \
+            return checked(&v.integer, a[0].integer, a[1].integer) ? overflow(run) : v; \
         if (a[0].type == a[1].type && v.type == CEL_UINT)                               \
-            return builtin(a[0].natural, a[1].natural, &v.natural) ? overflow(run) : v; \
+            return checked(&v.natural, a[0].natural, a[1].natural) ? overflow(run) : v; \
         if (!make_doubles(a, reals)) return others(run, a);                             \
         return (cel_value_t){.type = CEL_DOUBLE, .real = reals[0] sign reals[1]};       \
     }
-CALCULATION(add, +, __builtin_add_overflow, add_others)
-CALCULATION(subtract, -, __builtin_sub_overflow, subtract_others)
-CALCULATION(multiply, *, __builtin_mul_overflow, other_types)
+CALCULATION(add, +, ckd_add, add_others)
+CALCULATION(subtract, -, ckd_sub, subtract_others)
+CALCULATION(multiply, *, ckd_mul, other_types)
 
 static cel_value_t divide(cel_run_t *run, const cel_value_t *a, size_t len) {
     double reals[2];

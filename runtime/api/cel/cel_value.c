@@ -146,7 +146,7 @@ static bool compare_numbers(const cel_value_t *a, const cel_value_t *b, int *ret
 static int compare_bytes(const cel_value_t *a, const cel_value_t *b) {
     size_t len = a->len < b->len ? a->len : b->len;
     int order = len ? memcmp(a->text, b->text, len) : 0;
-    return order ? sign(order<0, order> 0) : sign(a->len<b->len, a->len> b->len);
+    return order ? sign(order < 0, order > 0) : sign(a->len<b->len, a->len> b->len);
 }
 
 size_t cel_compare_steps(const cel_value_t *values, size_t len) {

@@ -70,9 +70,7 @@ bool format_read_duration(const char *text, int64_t *ret_nanos) {
             text += isalpha((unsigned char)*text) ? 1 : 2;
         int64_t nanos = unit_nanos(word, (size_t)(text - word));
         has_unit |= nanos != 0;
-        if (__builtin_mul_overflow(nanos, count, &nanos) ||
-            __builtin_add_overflow(*ret_nanos, nanos, ret_nanos))
-            return false;
+        if (ckd_mul(&nanos, nanos, count) || ckd_add(ret_nanos, *ret_nanos, nanos)) return false;
     }
     return has_unit;
 }

@@ -1,7 +1,6 @@
 // api_address - the one address of the API, as the ConfigMap kube-system/troupe-api-address has it.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
-#include <stdbool.h>
 
 #define API_ADDRESS_NAMESPACE "kube-system"
 #define API_ADDRESS_NAME      "troupe-api-address"

@@ -7,8 +7,7 @@
 #define BY_NS     "ByNamespace"
 #define EVERYBODY "g:system:unauthenticated g:system:authenticated"
 #define USE       "get create update"
-#define ELECTION \
-    { USE, "coordination.k8s.io", "leases", false }
+#define ELECTION  {USE, "coordination.k8s.io", "leases", false}
 enum { MANDATORY = 2, RULES_MAX = 2 }; // rows at the front of each table; resource rules of a row
 
 typedef struct {

@@ -2,7 +2,6 @@
 // scheduler and for controllers that choose nodes themselves.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
-#include <stdbool.h>
 
 // All requirements of a term hold; a term without any matches nothing.
 bool node_term_matches(const Core__NodeSelectorTerm *term, const Core__Node *node);

@@ -182,7 +182,7 @@ static bool crosses_namespaces(const Core__PodSpec *spec) {
 }
 
 static bool matches_class(const Core__ScopedResourceSelectorRequirement *r, const char *class) {
-    const char *operator= or_empty(r->operator_);
+    const char *operator = or_empty(r->operator_);
     bool has_class = !is_empty(class);
     if (streq(operator, "Exists")) return has_class;
     if (streq(operator, "DoesNotExist")) return !has_class;

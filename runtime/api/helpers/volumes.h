@@ -8,7 +8,7 @@
 
 // The built-in provisioner: a volume is a folder of the node on which its first pod runs. Such a
 // volume has a CSI source of its driver, whose handle names the folder below DATA/volumes.
-#define LOCAL_PATH               "troupe.io/local-path" // the provisioner, and the finalizer of its volumes
+#define LOCAL_PATH "troupe.io/local-path" // the provisioner, and the finalizer of its volumes
 #define LOCAL_PATH_DRIVER        "local-path.troupe.io"
 // The same with a file system of the claimed size in the folder. Earlier releases do not know these
 // names, so their nodes refuse such a volume.

@@ -55,12 +55,9 @@ void check_unchanged(field_errors_t *e, const path_t *path, const char *value, c
     }                                                                                  \
     static const char *name##_of(arena_t *a, const c_type *o, int64_t now_ms)
 
-#define COLUMN_NAME \
-    { "Name", "Name must be unique within a namespace.", 0, cell_name }
-#define COLUMN_AGE \
-    { "Age", "Time since the object was created.", 0, cell_age }
-#define COLUMNS_END \
-    { 0 }
+#define COLUMN_NAME {"Name", "Name must be unique within a namespace.", 0, cell_name}
+#define COLUMN_AGE  {"Age", "Time since the object was created.", 0, cell_age}
+#define COLUMNS_END {0}
 extern const column_t plain_columns[]; // Name and Age
 extern const column_t dated_columns[]; // Name and "Created At": kinds without columns of their own
 

@@ -6,9 +6,9 @@
 // Returns the first condition of this type, or NULL.
 #define CONDITION_OF(holder, wanted_type)                                           \
     ({                                                                              \
-        __auto_type holder_ = (holder);                                             \
+        auto holder_ = (holder);                                                    \
         const char *type_ = (wanted_type);                                          \
-        __typeof__(*holder_->conditions) found_ = NULL;                             \
+        typeof(*holder_->conditions) found_ = NULL;                                 \
         for (size_t i_ = 0; holder_ && !found_ && i_ < holder_->n_conditions; i_++) \
             if (streq(or_empty(holder_->conditions[i_]->type), type_))              \
                 found_ = holder_->conditions[i_];                                   \
@@ -18,6 +18,6 @@
 // Is there a condition of this type, and is its status "True"?
 #define CONDITION_IS_TRUE(holder, wanted_type)                            \
     ({                                                                    \
-        __auto_type condition_ = CONDITION_OF(holder, wanted_type);       \
+        auto condition_ = CONDITION_OF(holder, wanted_type);              \
         condition_ != NULL &&streq(or_empty(condition_->status), "True"); \
     })

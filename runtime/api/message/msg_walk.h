@@ -4,8 +4,8 @@
 #include "runtime/api/message/fields.h"
 #include "runtime/api/message/msg.h"
 
-#define FIELD_AT(msg, offset, type) (*(__typeof__(type) *)((char *)(msg) + (offset)))
-#define FIELD_IN(msg, offset, type) (*(__typeof__(type) const *)((const char *)(msg) + (offset)))
+#define FIELD_AT(msg, offset, type) (*(typeof(type) *)((char *)(msg) + (offset)))
+#define FIELD_IN(msg, offset, type) (*(typeof(type) const *)((const char *)(msg) + (offset)))
 
 size_t
 msg_element_size(const ProtobufCFieldDescriptor *f); // bytes of one value in a struct or list

@@ -11,7 +11,7 @@
 #define FIND_NAMED(at, len, text)                                          \
     ({                                                                     \
         const char *name_ = (text);                                        \
-        __typeof__(&**(at)) named_ = NULL;                                 \
+        typeof(&**(at)) named_ = NULL;                                     \
         for (size_t i_ = 0; !named_ && i_ < (len); i_++)                   \
             if (streq(or_empty((at)[i_]->name), name_)) named_ = (at)[i_]; \
         named_;                                                            \
@@ -28,12 +28,12 @@
     })
 
 // Appends an item. It copies the array, because another message may share the old one.
-#define REPEATED_ADD(arena, msg, field, item)                                                  \
-    do {                                                                                       \
-        size_t len_ = (msg)->n_##field;                                                        \
-        __typeof__((msg)->field) longer_ = ARENA_ARRAY(arena, __typeof__(*longer_), len_ + 1); \
-        if (len_) memcpy(longer_, (msg)->field, len_ * sizeof *longer_);                       \
-        longer_[len_] = (item);                                                                \
-        (msg)->field = longer_;                                                                \
-        (msg)->n_##field = len_ + 1;                                                           \
+#define REPEATED_ADD(arena, msg, field, item)                                          \
+    do {                                                                               \
+        size_t len_ = (msg)->n_##field;                                                \
+        typeof((msg)->field) longer_ = ARENA_ARRAY(arena, typeof(*longer_), len_ + 1); \
+        if (len_) memcpy(longer_, (msg)->field, len_ * sizeof *longer_);               \
+        longer_[len_] = (item);                                                        \
+        (msg)->field = longer_;                                                        \
+        (msg)->n_##field = len_ + 1;                                                   \
     } while (0)

@@ -10,8 +10,9 @@ static const char *const copy_states[] = {
     [COPY_SYNCING] = "Syncing", [COPY_READY] = "Ready",   [COPY_SERVING] = "Serving",
     [COPY_FAILED] = "Failed",
 };
-static const char *const handovers[] = {
-    [HANDOVER_NONE] = "", [HANDOVER_GENTLE] = "Gentle", [HANDOVER_URGENT] = "Urgent"};
+static const char *const handovers[] = {[HANDOVER_NONE] = "",
+                                        [HANDOVER_GENTLE] = "Gentle",
+                                        [HANDOVER_URGENT] = "Urgent"};
 
 // ---- changes ------------------------------------------------------------------------------------
 volume_copy_t volume_copy_new(const char *node, int64_t id, copy_state_t state) {

@@ -16,8 +16,8 @@
 #define VERDICT_SECRET_PREFIX    "replicated-"
 #define VERDICT_SECRET_KEY       "secret"
 // The problem of a copy whose node may be unable to end its pods.
-#define VERDICT_DISK_SILENT      "its disk of the volumes does not answer; see `dmesg` there" // 0.3.0
-#define VERDICT_DISK_HANGS       VERDICT_DISK_SILENT ". If that disk is sound, switch the node off and on"
+#define VERDICT_DISK_SILENT "its disk of the volumes does not answer; see `dmesg` there" // 0.3.0
+#define VERDICT_DISK_HANGS VERDICT_DISK_SILENT ". If that disk is sound, switch the node off and on"
 // The problem of a copy that only a person can bring back.
 #define VERDICT_FILES_MISSING \
     "the files of its copy are missing or replaced; check the disk of the volumes"

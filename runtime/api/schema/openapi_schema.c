@@ -362,7 +362,7 @@ static void add_defaults(arena_t *arena, const openapi_t *s, node_t *value, int6
     drop_nulls(s, value);
     node_index_t have = node_index(arena, value);
     budget_spend(s->properties_len);
-    for (size_t i = 0; i<s->properties_len && * room> 0; i++) {
+    for (size_t i = 0; i < s->properties_len && *room > 0; i++) {
         const openapi_property_t *p = &s->properties[i];
         if (!p->schema->default_value) continue;
         node_t key = {.key = p->name, .key_len = (uint32_t)p->len};

@@ -164,7 +164,7 @@ static err_t compare(jsonpath_run_t *r, const node_t *a, const node_t *b, bool f
     return ERR_OK;
 }
 
-static err_t holds(jsonpath_run_t *r, const char *operator, const node_t * a, const node_t *b,
+static err_t holds(jsonpath_run_t *r, const char *operator, const node_t *a, const node_t *b,
                    bool *ret) {
     static const struct {
         const char *text;

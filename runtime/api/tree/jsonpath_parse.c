@@ -212,7 +212,7 @@ static const char *parse_filter(jsonpath_parser_t *p, jsonpath_steps_t *steps) {
     size_t left = strcspn(text, OPERATORS), op = strspn(text + left, OPERATORS);
     if (op > 1 && !text[left + op]) op--; // "==": an operator, and "=" to its right
     if (!left || !op || !text[left + op]) return parse_inner(p, text, &s->left);
-    s->operator= arena_strndup(p->arena, text + left, op);
+    s->operator = arena_strndup(p->arena, text + left, op);
     const char *problem = parse_inner(p, arena_strndup(p->arena, text, left), &s->left);
     return problem ? problem : parse_inner(p, text + left + op, &s->right);
 }

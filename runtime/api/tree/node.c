@@ -323,8 +323,8 @@ bool node_is_int(const node_t *n, int64_t *ret_v) {
     for (; i < n->text_len; i++) {
         if (n->text[i] < '0' || n->text[i] > '9') return false;
         int64_t digit = n->text[i] - '0';
-        if (__builtin_mul_overflow(v, 10, &v)) return false;
-        if (negative ? __builtin_sub_overflow(v, digit, &v) : __builtin_add_overflow(v, digit, &v))
+        if (ckd_mul(&v, v, 10)) return false;
+        if (negative ? ckd_sub(&v, v, digit) : ckd_add(&v, v, digit))
             return false;
     }
     *ret_v = v;

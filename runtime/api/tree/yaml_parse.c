@@ -115,8 +115,8 @@ static bool parse_int(const char *s, bool *ret_negative, uint64_t *ret_v) {
     for (; *s; s++) {
         char c = *s >= 'A' && *s <= 'F' ? (char)(*s | 32) : *s;
         int digit = c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : 99;
-        if (digit >= base || __builtin_mul_overflow(v, (uint64_t)base, &v) ||
-            __builtin_add_overflow(v, (uint64_t)digit, &v))
+        if (digit >= base || ckd_mul(&v, v, (uint64_t)base) ||
+            ckd_add(&v, v, (uint64_t)digit))
             return false;
     }
     if (negative && v > (uint64_t)INT64_MAX + 1) return false;

@@ -1,6 +1,5 @@
 // pattern_re2 - the calls of the C++ library RE2 that pattern.c needs, as C functions.
 #pragma once
-#include <stdbool.h>
 #include <stddef.h>
 #ifdef __cplusplus
 extern "C" {

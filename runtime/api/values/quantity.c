@@ -85,7 +85,7 @@ static bool read_suffix(const char *s, format_t *ret_format, int *ret_exponent) 
 // ---- arithmetic ---------------------------------------------------------------------------------
 static wide_t times(wide_t v, wide_t factor) {
     wide_t product;
-    if (__builtin_mul_overflow(v, factor, &product) || product > LARGEST) return LARGEST + 1;
+    if (ckd_mul(&product, v, factor) || product > LARGEST) return LARGEST + 1;
     return product;
 }
 
@@ -110,7 +110,7 @@ static wide_t binary_nano(const number_t *n, int exponent, bool *inexact) {
     if (n->dropped) return LARGEST + 1;
     wide_t unit = ten_to(n->fraction), whole = n->mantissa / unit, rest = n->mantissa % unit;
     wide_t v = times(times(whole, (wide_t)1 << exponent), NANO), product;
-    while (__builtin_mul_overflow(rest, ((wide_t)1 << exponent) * NANO, &product)) {
+    while (ckd_mul(&product, rest, ((wide_t)1 << exponent) * NANO)) {
         if (rest % 10) *inexact = true;
         rest /= 10;
         unit /= 10;

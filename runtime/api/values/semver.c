@@ -1,6 +1,5 @@
 #include "runtime/api/values/semver.h"
 #include <ctype.h>
-#include <stdbool.h>
 #include <string.h>
 
 #define DIGITS "0123456789"
@@ -12,8 +11,8 @@ static const char *read_number(const char *at, uint64_t *ret_value) {
     if (!len || (len > 1 && *at == '0')) return NULL;
     *ret_value = 0;
     for (size_t i = 0; i < len; i++)
-        if (__builtin_mul_overflow(*ret_value, 10, ret_value) ||
-            __builtin_add_overflow(*ret_value, (uint64_t)(at[i] - '0'), ret_value))
+        if (ckd_mul(ret_value, *ret_value, 10) ||
+            ckd_add(ret_value, *ret_value, (uint64_t)(at[i] - '0')))
             return NULL;
     return at + len;
 }

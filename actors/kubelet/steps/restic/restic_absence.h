@@ -3,7 +3,6 @@
 // Since 0.17, restic has an exit code for that. Earlier versions ask "Is there a repository" after
 // any error, so only the words of each backend for "not found" count.
 #pragma once
-#include <stdbool.h>
 
 // `errors` is the standard error of restic. Returns false for an error that is not known. Pure.
 bool restic_absence_is_definite(const char *repository, int exit_code, const char *errors);

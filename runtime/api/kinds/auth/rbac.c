@@ -93,12 +93,12 @@ void describe_policy_rules(page_t *page, const ProtobufCMessage *role,
 
 // ---- bindings -----------------------------------------------------------------------------------
 // A binding of either kind has the same fields.
-_Static_assert(sizeof(Rbac__RoleBinding) == sizeof(Rbac__ClusterRoleBinding) &&
-                   offsetof(Rbac__RoleBinding, roleref) ==
-                       offsetof(Rbac__ClusterRoleBinding, roleref) &&
-                   offsetof(Rbac__RoleBinding, subjects) ==
-                       offsetof(Rbac__ClusterRoleBinding, subjects),
-               "one code serves both kinds of bindings");
+static_assert(sizeof(Rbac__RoleBinding) == sizeof(Rbac__ClusterRoleBinding) &&
+                  offsetof(Rbac__RoleBinding, roleref) ==
+                      offsetof(Rbac__ClusterRoleBinding, roleref) &&
+                  offsetof(Rbac__RoleBinding, subjects) ==
+                      offsetof(Rbac__ClusterRoleBinding, subjects),
+              "one code serves both kinds of bindings");
 
 static binding_parts_t parts_of(const ProtobufCMessage *obj) {
     static const Rbac__RoleRef none = {.base = {&rbac__role_ref__descriptor, 0, NULL}};

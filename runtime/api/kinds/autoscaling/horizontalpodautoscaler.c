@@ -150,14 +150,16 @@ CELL(hpa_min, ProtobufCMessage) {
 CELL(hpa_max, ProtobufCMessage) { return replicas_text(a, o, "spec", "maxReplicas"); }
 CELL(hpa_replicas, ProtobufCMessage) { return replicas_text(a, o, "status", "currentReplicas"); }
 
-#define HPA_COLUMNS(targets)                                                                     \
-    {                                                                                            \
-        COLUMN_NAME, {"Reference", "What is scaled.", 0, hpa_reference},                         \
-            {"Targets", "Current and wanted value of each metric.", 0, targets},                 \
-            {"MinPods", "The least pods.", 0, hpa_min},                                          \
-            {"MaxPods", "The most pods.", 0, hpa_max, COLUMN_COUNT},                             \
-            {"Replicas", "How many pods there are.", 0, hpa_replicas, COLUMN_COUNT}, COLUMN_AGE, \
-            COLUMNS_END,                                                                         \
+#define HPA_COLUMNS(targets)                                                     \
+    {                                                                            \
+        COLUMN_NAME,                                                             \
+        {"Reference", "What is scaled.", 0, hpa_reference},                      \
+        {"Targets", "Current and wanted value of each metric.", 0, targets},     \
+        {"MinPods", "The least pods.", 0, hpa_min},                              \
+        {"MaxPods", "The most pods.", 0, hpa_max, COLUMN_COUNT},                 \
+        {"Replicas", "How many pods there are.", 0, hpa_replicas, COLUMN_COUNT}, \
+        COLUMN_AGE,                                                              \
+        COLUMNS_END,                                                             \
     }
 static const column_t hpa_columns[] = HPA_COLUMNS(hpa_targets);
 static const column_t hpa_v1_columns[] = HPA_COLUMNS(hpa_v1_targets);

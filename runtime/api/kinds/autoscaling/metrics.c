@@ -51,12 +51,12 @@ CELL(pod_cpu, metrics_pod_metrics_t) { return pod_amount(a, o, "cpu", MILLI); }
 CELL(pod_memory, metrics_pod_metrics_t) { return pod_amount(a, o, "memory", MEBI); }
 CELL(pod_window, metrics_pod_metrics_t) { return window_text(a, o->window); }
 
-#define USAGE_COLUMNS(of)                                                               \
-    {                                                                                   \
-        COLUMN_NAME, {"CPU", "Processor time in use.", 0, of##_cpu},                    \
-            {"Memory", "Memory in use.", 0, of##_memory},                               \
-            {"Window", "Time over which it was measured.", 0, of##_window}, COLUMNS_END \
-    }
+#define USAGE_COLUMNS(of)                                            \
+    {COLUMN_NAME,                                                    \
+     {"CPU", "Processor time in use.", 0, of##_cpu},                 \
+     {"Memory", "Memory in use.", 0, of##_memory},                   \
+     {"Window", "Time over which it was measured.", 0, of##_window}, \
+     COLUMNS_END}
 static const column_t node_columns[] = USAGE_COLUMNS(node);
 static const column_t pod_columns[] = USAGE_COLUMNS(pod);
 

@@ -78,7 +78,7 @@ static void check_scope_operator(field_errors_t *e, const path_t *path,
                                  const Core__ScopedResourceSelectorRequirement *r) {
     static const char *const with_values[] = {"In", "NotIn", NULL};
     static const char *const without[] = {"Exists", "DoesNotExist", NULL};
-    const char *operator= or_empty(r->operator_), *scope = or_empty(r->scopename);
+    const char *operator = or_empty(r->operator_), *scope = or_empty(r->scopename);
     if (is_one_of(scope, scopes_of_pods) && !streq(scope, "PriorityClass") &&
         !streq(operator, "Exists"))
         tell_invalid(e, PATH(path, "operator"), operator,

@@ -2,7 +2,6 @@
 // Criterion runs tests in processes that share memory at fixed addresses, which are those of
 // ThreadSanitizer's shadow, so that it dies before the first test. Here each test is a plain fork.
 #pragma once
-#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -2,8 +2,7 @@
 #include "runtime/io/typed_file.h"
 #include "support/leaks.h"
 
-#define ROW(bytes, want) \
-    { bytes, sizeof(bytes) - 1, want }
+#define ROW(bytes, want) {bytes, sizeof(bytes) - 1, want}
 
 Test(typed_file, every_encoding_gives_utf8_with_line_feeds)
 {

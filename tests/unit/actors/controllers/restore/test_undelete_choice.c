@@ -4,7 +4,7 @@
 #include "support/leaks.h"
 
 #define COPY(seconds, namespace_, where) \
-    { .wall_ms = INT64_C(1000) * (seconds), .ns = (namespace_), .place = (where) }
+    {.wall_ms = INT64_C(1000) * (seconds), .ns = (namespace_), .place = (where)}
 
 static const deleted_copy_t all[] = {COPY(100, "shop", "configmaps/shop/old"),
                                      COPY(200, "shop", "namespaces/shop"),

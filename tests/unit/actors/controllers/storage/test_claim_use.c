@@ -36,7 +36,7 @@ static const char *field(const char *kind, const char *name, const char *path) {
 
 #define SPEC(class, mode)                                     \
     "spec: {storageClassName: " class ", accessModes: [" mode \
-                                      "], resources: {requests: {storage: 1}}}"
+    "], resources: {requests: {storage: 1}}}"
 #define CLAIM(name, class, mode)                                           \
     "{kind: PersistentVolumeClaim, apiVersion: v1, metadata: {name: " name \
     "}, " SPEC(class, mode) "}"

@@ -151,10 +151,7 @@ Test(daemonset_plan, each_node_that_fits_has_one_pod)
 
 #define ROLLING(field, value) "spec.updateStrategy.rollingUpdate." field "=" #value ";"
 #define SURGE                 ROLLING("maxUnavailable", 0) ROLLING("maxSurge", 1)
-#define THREE                             \
-    {                                     \
-        {"a", ""}, {"b", ""}, { "c", "" } \
-    }
+#define THREE                 {{"a", ""}, {"b", ""}, {"c", ""}}
 
 Test(daemonset_plan, an_update_keeps_its_limits)
 {

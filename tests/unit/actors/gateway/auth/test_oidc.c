@@ -3,10 +3,10 @@
 #include "actors/gateway/auth/oidc_claims.h"
 #include "support/leaks.h"
 
-#define HEAD           "{apiVersion: apiserver.config.k8s.io/v1, kind: AuthenticationConfiguration, "
-#define ISSUER         "issuer: {url: 'https://a.example', audiences: [k]}, "
-#define SUB            "username: {claim: sub, prefix: ''}"
-#define JWT(more)      HEAD "jwt: [{" more "}]}"
+#define HEAD      "{apiVersion: apiserver.config.k8s.io/v1, kind: AuthenticationConfiguration, "
+#define ISSUER    "issuer: {url: 'https://a.example', audiences: [k]}, "
+#define SUB       "username: {claim: sub, prefix: ''}"
+#define JWT(more) HEAD "jwt: [{" more "}]}"
 #define MAPPINGS(more) JWT(ISSUER "claimMappings: {" more "}")
 #define RULES(more)    JWT(ISSUER "claimMappings: {" SUB "}, " more)
 #define ABOUT(more)    JWT("issuer: {" more "}, claimMappings: {" SUB "}")

@@ -35,7 +35,7 @@ static bytes_t any_bytes(arena_t *arena, rng_t *rng) {
     uint64_t sort = rng_next(rng) % 4;
     uint8_t *at = arena_alloc(arena, len + 1);
     for (size_t i = 0; i < len; i++) {
-        const uint8_t choices[] = {(uint8_t)rng_next(rng), 0, 0xff, (uint8_t) "metadata"[i % 8]};
+        const uint8_t choices[] = {(uint8_t)rng_next(rng), 0, 0xff, (uint8_t)"metadata"[i % 8]};
         at[i] = choices[sort];
     }
     return (bytes_t){at, len};

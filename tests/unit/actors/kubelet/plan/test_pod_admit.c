@@ -10,7 +10,7 @@
 #define PORT(number, more)    "containers[0].ports[0].hostPort=" number ";" more
 #define SYSCTL(sysctl)        "securityContext.sysctls[0].name=" sysctl ";"
 #define TAINT(effect)         "spec.taints[0].key=bad; spec.taints[0].effect=" effect ";"
-#define HAS(name)             "status.conditions[0].type=" name "; status.conditions[0].status=True;"
+#define HAS(name) "status.conditions[0].type=" name "; status.conditions[0].status=True;"
 #define NO_PORT                                                                                    \
     "NodePorts: Predicate NodePorts failed: node(s) didn't have free ports for the requested pod " \
     "ports"

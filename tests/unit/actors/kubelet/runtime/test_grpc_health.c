@@ -16,8 +16,7 @@ typedef struct {
     bool is_health_check;
 } grpc_health_server_t;
 
-#define NV(name, value) \
-    { (uint8_t *)(name), (uint8_t *)(value), strlen(name), strlen(value), 0 }
+#define NV(name, value) {(uint8_t *)(name), (uint8_t *)(value), strlen(name), strlen(value), 0}
 
 static int on_header(nghttp2_session *session, const nghttp2_frame *frame, const uint8_t *name,
                      size_t name_len, const uint8_t *value, size_t value_len, uint8_t flags,

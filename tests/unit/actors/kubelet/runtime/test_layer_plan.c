@@ -4,10 +4,12 @@
 #include "support/leaks.h"
 #include <criterion/criterion.h>
 
-#define SNAPSHOT(name_, parent_, kind_, at_s)                                                   \
-    {                                                                                           \
-        .name = (name_), .parent = (parent_), .kind = CONTAINERD__SNAPSHOT_INFO__KIND__##kind_, \
-        .created_at = &(Google__Timestamp){.seconds = (at_s)},                                  \
+#define SNAPSHOT(name_, parent_, kind_, at_s)                  \
+    {                                                          \
+        .name = (name_),                                       \
+        .parent = (parent_),                                   \
+        .kind = CONTAINERD__SNAPSHOT_INFO__KIND__##kind_,      \
+        .created_at = &(Google__Timestamp){.seconds = (at_s)}, \
     }
 
 Test(layer_plan, children_come_before_their_parents)

@@ -304,8 +304,8 @@ static const char *draw_devices(alloc_model_t *m, rng_t *rng, arena_t *arena) {
     text_t out = {.arena = arena};
     text_add(&out, POOL(2) "nodeName: n1, devices: [");
     for (int d = 0; d < DEVICES; d++) {
-        __typeof__(m->devices[0]) *one = &m->devices[d];
-        *one = (__typeof__(*one)){.kind = (int)rng_below(rng, 2)};
+        typeof(m->devices[0]) *one = &m->devices[d];
+        *one = (typeof(*one)){.kind = (int)rng_below(rng, 2)};
         one->group = (int)rng_below(rng, 3);
         one->draws = (int)rng_below(rng, 3);
         one->is_shared = rng_chance(rng, 0.4);
@@ -326,7 +326,7 @@ static const char *draw_claim(alloc_model_t *m, rng_t *rng, arena_t *arena) {
     text_t out = {.arena = arena};
     text_add(&out, "requests: [");
     for (int r = 0; r < REQUESTS; r++) {
-        __typeof__(m->requests[0]) *one = &m->requests[r];
+        typeof(m->requests[0]) *one = &m->requests[r];
         one->kind = (int)rng_below(rng, 3);
         one->count = 1 + rng_chance(rng, 0.2);
         one->share = 1 + (int)rng_below(rng, 2);

@@ -166,7 +166,7 @@ static const char *large_spec(arena_t *arena, const char *list, const char *item
 
 Test(network_validate, a_policy_that_no_node_can_serve_is_refused_unless_it_is_stored)
 {
-#define POLICY_START      "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}"
+#define POLICY_START "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}"
 #define MANY_PORTS(count) large_spec(&arena, "\"ports\":[", "{}", count)
 #define HOLES(count) \
     large_spec(&arena, "\"from\":[{\"ipBlock\":{\"cidr\":\"::/0\",\"except\":[", "\"::/1\"", count)
