@@ -82,6 +82,7 @@ static void run_command(const char *command, text_t *out) {
            "grep -Eq '^([0-9]+) \\1$'; do sleep 0.1; done; };",
            1);
     setenv("COMMAND", command, 1);
+    // NOLINTNEXTLINE(bugprone-command-processor): the shell is what is tested
     FILE *answer = popen("timeout 60 bash -c \"$FUNCTIONS $COMMAND\" 2>&1 < /dev/null", "r");
     char part[4096];
     for (size_t len; (len = fread(part, 1, sizeof part, answer)) > 0;) text_addn(out, part, len);
