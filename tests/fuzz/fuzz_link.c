@@ -61,7 +61,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 static void settle(actor_t *me) {
     reader_t *self = actor_state(me);
     bytes_t head, body;
-    for (size_t i = 0; take(&input, &head) && take(&input, &body); i++) {
+    while (take(&input, &head) && take(&input, &body)) {
         conn_receive(&self->conns[head.len ? head.at[head.len - 1] % LANES : 0], head, body);
         drain();
     }
