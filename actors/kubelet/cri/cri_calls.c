@@ -153,6 +153,10 @@ static bool is_sandbox_start(const cri_call_t *call) {
     return call->route->request == &cri__run_pod_sandbox_request__descriptor;
 }
 
+static bool is_container_start(const cri_call_t *call) {
+    return call->route->request == &cri__start_container_request__descriptor;
+}
+
 // A pull must not go on after an error: it might fetch another image of the same name.
 static err_t begin_source(actor_t *me, cri_call_t *call, why_t *why) {
     runtime_t *self = actor_state(me);
@@ -323,7 +327,10 @@ static void on_answer(void *arg, const grpc_result_t *result) {
         reply_to_exec(me, call, result->body);
     } else {
         record_leases(me, call->route, result->body);
-        blob_t *body = blob_from(result->body.at, result->body.len);
+        const bytes_t reply = call->route->request == &cri__container_status_request__descriptor
+                                  ? cri_starts_amend_status(me, result->body)
+                                  : result->body;
+        blob_t *body = blob_from(reply.at, reply.len);
         caller_reply_blob(me, &call->caller, call->route->response, body);
         blob_unref(&body);
     }
@@ -388,9 +395,10 @@ static void send_call(cri_call_t *call) {
         with_login.len
             ? with_login
             : cri_shims_amend(me, call->route->request, blob_bytes(call->request), call->number);
-    const uint64_t sent = grpc_send(self->grpc, call->route->path, request,
-                                    timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
-                                    is_pull ? on_pulled : on_answer, call);
+    const uint64_t sent =
+        grpc_send(is_container_start(call) ? self->starts.grpc : self->grpc, call->route->path,
+                  request, timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
+                  is_pull ? on_pulled : on_answer, call);
     if (is_pull) call->download = sent;
     if (!is_pull && !is_image_of_pod(call)) blob_unref(&call->request);
 }
@@ -417,6 +425,9 @@ static void begin(actor_t *me, cri_call_t *call) {
     why_t why;
     if (begin_source(me, call, &why))
         return on_answer(call, &(grpc_result_t){.err = ERR_INVALID, .message = why.text});
+    const err_t err =
+        is_container_start(call) ? cri_starts_prepare(me, blob_bytes(call->request), &why) : ERR_OK;
+    if (err) return on_answer(call, &(grpc_result_t){.err = err, .message = why.text});
     void *pull;
     if (call->route->class != CALL_PULL)
         send_call(call);

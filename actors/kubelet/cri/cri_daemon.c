@@ -1,6 +1,7 @@
 // cri_daemon - starts or adopts the process of containerd, and starts it again when it exits.
 #include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/cni_cache.h"
+#include "actors/kubelet/runtime/unrecorded_runs.h"
 #include "runtime/base/log.h"
 #include "runtime/retry/backoff.h"
 #include <signal.h>
@@ -73,6 +74,8 @@ void cri_daemon_start(actor_t *me) {
         log_error(actor_address(me), "%s; no image is pulled until this is corrected", why.text);
     actor_timer(me, TAG_EXPIRY, START_DELAY_MAX_MS);
     pid_t pid = containerd_find(self->args);
+    map_done(&self->starts.unrecorded);
+    unrecorded_runs_find(self->args->data_dir, self->args->run_dir, !pid, &self->starts.unrecorded);
     if (pid) {
         log_info(actor_address(me), "containerd (pid %d) is running: adopted", (int)pid);
         adopt(me, pid);

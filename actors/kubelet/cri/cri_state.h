@@ -6,6 +6,7 @@
 // cri_health.c    whether containerd and the pods' network are ready
 // cri_daemon.c    containerd's process
 // cri_shims.c     which pods share a shim
+// cri_starts.c    starts of containers, across restarts
 // cri_probes.c    probes by HTTP, TCP and gRPC
 #pragma once
 #include "actors/kubelet/images/image_gate.h"
@@ -47,10 +48,18 @@ enum {
     TAG_REPAIR,
     TAG_EXPIRY,
     TAG_GATE,
+    TAG_STARTS,
     TAG_PROBE = 1 << 16,
     TAG_CALL = 1ll << 40 // + the call's number
 };
 typedef enum { CALL_LIGHT, CALL_HEAVY, CALL_PULL, CALL_STOP, CALL_CLASSES } call_class_t;
+
+typedef struct {
+    grpc_t *grpc;
+    int fd; // its connection; -1: none
+    bool is_used, is_kept;
+    map_t unrecorded; // see unrecorded_runs.h
+} cri_starts_t;
 
 typedef struct {
     const kubelet_args_t *args;
@@ -63,6 +72,7 @@ typedef struct {
     bool needs_restart; // when no call is in progress
     int timeouts;       // calls for its state, in a row
     grpc_t *grpc;
+    cri_starts_t starts;
     registry_t *registry;
     master_images_t master_images;
     pull_sources_t sources;
@@ -137,6 +147,14 @@ bytes_t cri_shims_amend(actor_t *me, const ProtobufCMessageDescriptor *type, byt
 void cri_shims_end_start(actor_t *me, uint64_t call, const grpc_result_t *result);
 // Reads the groups from containerd's sandboxes anew.
 void cri_shims_list(actor_t *me);
+
+// `loop` is that of the actor's other client.
+void cri_starts_init(actor_t *me, const char *socket, grpc_loop_t loop);
+void cri_starts_done(actor_t *me);
+// Returns an error if this StartContainerRequest must not be sent.
+err_t cri_starts_prepare(actor_t *me, bytes_t request, why_t *why) MUST_USE;
+// Returns the ContainerStatusResponse as the caller shall get it, in the actor's arena.
+bytes_t cri_starts_amend_status(actor_t *me, bytes_t reply);
 
 void cri_probes_init(actor_t *me);
 void cri_probes_done(actor_t *me);

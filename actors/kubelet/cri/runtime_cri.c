@@ -175,6 +175,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
     runtime_t *self = actor_state(me);
     if (tag == TAG_GRPC)
         grpc_on_timer(self->grpc);
+    else if (tag == TAG_STARTS)
+        grpc_on_timer(self->starts.grpc);
     else if (tag == TAG_REGISTRY)
         serve_registry(me);
     else if (tag == TAG_UNPACK)
@@ -209,6 +211,8 @@ static void on_fd(actor_t *me, int fd, uint32_t events) {
     runtime_t *self = actor_state(me);
     if (self->pidfd >= 0 && fd == self->pidfd)
         cri_daemon_on_exit(me);
+    else if (fd == self->starts.fd)
+        grpc_on_fd(self->starts.grpc, fd, events);
     else if (self->registry && fd == registry_fd(self->registry))
         serve_registry(me);
     else if (imap_get(&self->probes, (uint64_t)fd))
@@ -266,6 +270,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                         loop_timer, loop_now,   cri_health_on_connection};
     self->grpc = grpc_new(socket, &loop, 0);
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
+    cri_starts_init(me, socket, loop);
     image_gate_init(&self->gate, me, self->grpc, self->args->data_dir, TAG_GATE);
     if (!is_empty(self->args->socket)) return ERR_OK;
     shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
@@ -281,6 +286,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
 static void stop(actor_t *me) {
     runtime_t *self = actor_state(me);
     grpc_destroy(&self->grpc);
+    cri_starts_done(me);
     image_gate_done(&self->gate);
     shim_sweep_done(&self->shims);
     shim_groups_done(&self->shim_groups);

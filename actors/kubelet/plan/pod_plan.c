@@ -26,16 +26,29 @@ const pod_container_t *pod_newest(const pod_view_t *v, const pod_member_t *m) {
     return best;
 }
 
-bool pod_is_cut_off(const pod_container_t *c) {
+static bool is_start_interrupted(const pod_container_t *c) {
     if (c->state != CONTAINER_EXITED || c->started_ms) return false;
-    // Swept up by a new containerd.
-    if (c->orphaned || !streq(or_empty(c->reason), "StartError")) return true;
+    // A new containerd kills a task that waits for its start. Other exit codes are a program's own.
+    if (!streq(or_empty(c->reason), "StartError"))
+        return c->exit_code == POD_EXIT_KILLED || streq(or_empty(c->reason), "Unknown");
     const char *message = or_empty(c->message);
     // The second is what a start says that finds the remains of another; the third comes of a shim
     // that was being started when its caller went. Told to us, it is an end like others.
-    return strstr(message, "context canceled") || has_suffix(message, ": already exists") ||
+    return c->orphaned || strstr(message, "context canceled") ||
+           has_suffix(message, ": already exists") ||
            (c->adopted && strstr(message, "failed to start shim") &&
             strstr(message, ": signal: killed"));
+}
+
+// These are containerd's errors from the step that lets the program run, and from the one after it.
+bool pod_is_outcome_unknown(const pod_container_t *c) {
+    const char *message = or_empty(c->message);
+    return is_start_interrupted(c) && (has_prefix(message, "failed to start containerd task") ||
+                                       has_prefix(message, "failed to update container \""));
+}
+
+bool pod_is_cut_off(const pod_container_t *c) {
+    return is_start_interrupted(c) && !pod_is_outcome_unknown(c);
 }
 
 // The newest container inside the sandbox that counts: what ran in an older one does not.

@@ -23,7 +23,11 @@ enum {
     EVICTION_GRACE_S = 1,
     LAST_GRACE_S = 2, // after a hook or other containers have used up the grace period
     REMOVE_TRIES = 5, // then a container stays until its sandbox is removed
+    POD_EXIT_KILLED = 137,
 };
+// The end of a container whose result is not known has this reason, and POD_EXIT_KILLED.
+#define POD_REASON_UNKNOWN "ContainerStatusUnknown"
+#define POD_START_INTERRUPTED "The start of the container was interrupted, and it may have run"
 
 typedef enum {
     CONTAINER_CREATED,
@@ -188,7 +192,10 @@ const pod_sandbox_t *pod_sandbox(const pod_view_t *view);
 // The call that made or started it ended with its caller (ours, or containerd's own death), and it
 // never ran. What a creation leaves whose context is gone may be half a container: containerd 1.6
 // goes on without the sandbox's process, and the start fails for "/proc/0/ns/ipc".
+// The runtime's actor gives a start time to a container that may have run (cri_starts.c).
 bool pod_is_cut_off(const pod_container_t *c);
+// Returns whether its start was interrupted so late that its program may have run.
+bool pod_is_outcome_unknown(const pod_container_t *c);
 // It runs, and its postStart hook has ended. NULL: no.
 bool pod_is_up(const pod_container_t *c);
 // The member's newest container in any sandbox that counts; NULL: none.

@@ -130,6 +130,10 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     if (!c->user && s->user && s->user->linux) c->user = user_new(s->user->linux);
     pod_read_marks(self, c, s);
     c->cut_off = pod_is_cut_off(c);
+    if (pod_is_outcome_unknown(c)) {
+        c->exit_code = POD_EXIT_KILLED;
+        pod_set_text(&c->reason, POD_REASON_UNKNOWN);
+    }
     if (c->state == CONTAINER_EXITED) {
         c->stopping = false;
         c->busy &= had_ended; // a removal goes on
@@ -385,7 +389,9 @@ static void start_failed(actor_t *me, const op_t *op, err_t err, const char *why
     size_t member = pod_member_at(self, op->member);
     if (member != SIZE_MAX)
         self->members.at[member].retry_ms = actor_wall_ms(me) + POD_RETRY_FIRST_MS;
-    pod_event(me, op->member, "Warning", "Failed", "Error: %s", why);
+    // containerd refuses a second start when that of an earlier actor has gone on.
+    if (!strstr(why, "failed to set starting state"))
+        pod_event(me, op->member, "Warning", "Failed", "Error: %s", why);
     // A container that could not start has EXITED with a StartError: it crash-loops like others.
     pod_ask_container(me, op->id);
 }

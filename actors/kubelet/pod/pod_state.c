@@ -232,7 +232,7 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
     if (!more->end) more->end = NEW(member_end_t);
     member_end_t *end = more->end;
     end->attempt = c->attempt;
-    set_own(&end->reason, was_running            ? "ContainerStatusUnknown"
+    set_own(&end->reason, was_running            ? POD_REASON_UNKNOWN
                           : !is_empty(c->reason) ? c->reason
                           : c->exit_code         ? "Error"
                                                  : "Completed");
@@ -246,7 +246,7 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
     end->state = (Core__ContainerStateTerminated){.base.descriptor =
                                                       &core__container_state_terminated__descriptor,
                                                   .has_exitcode = true,
-                                                  .exitcode = was_running ? 137 : c->exit_code,
+                                                  .exitcode = was_running ? POD_EXIT_KILLED : c->exit_code,
                                                   .reason = end->reason,
                                                   .message = end->message,
                                                   .containerid = end->id,

@@ -4,6 +4,7 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd_extra.h"
 #include "actors/kubelet/runtime/crun_version.h"
+#include "actors/kubelet/runtime/start_keeper.h"
 #include "actors/kubelet/shims/pod_shim.h"
 #include "actors/kubelet/shims/shims.h"
 #include "actors/kubelet/volumes/mounts.h"
@@ -147,6 +148,11 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
               "[grpc]\n  address = \"%s/containerd.sock\"\n[ttrpc]\n  address = "
               "\"%s/containerd.sock.ttrpc\"\n",
               a->run_dir, a->run_dir);
+    // A new containerd kills a task whose shim does not answer in this time, by default 5 s. Lack of
+    // memory or a slow disk can stall a shim for longer. The node is not ready meanwhile, and a shim
+    // that hangs for good costs this time for each task: so it stays well below the 5 minutes after
+    // which pods are evicted.
+    text_add(out, "[timeouts]\n  \"io.containerd.timeout.shim.load\" = \"30s\"\n");
     text_addf(out, "[plugins.\"io.containerd.internal.v1.opt\"]\n  path = \"%s/opt\"\n",
               a->data_dir);
     text_add(out, "[plugins.\"io.containerd.grpc.v1.cri\"]\n");
@@ -496,10 +502,12 @@ err_t containerd_start(const kubelet_args_t *a, const containerd_probe_t *p,
     argv[argc++] = "containerd";
     argv[argc++] = "--config";
     argv[argc++] = config;
+    CLEANUP(close_fdp) int keeper = start_keeper_listen(a->run_dir, why);
+    if (keeper < 0) return ERR_IO;
     pid_t pid = 0;
     spawn_t spawn = {argv, .place = SPAWN_OWN_SESSION, .environment = pulls->environment,
-                     .log = log};
-    if (shim) spawn.fds[0].ours = mounts, spawn.fds[0].theirs = 3;
+                     .log = log, .fds = {{.ours = keeper, .theirs = STDIN_FILENO}}};
+    if (shim) spawn.fds[1].ours = mounts, spawn.fds[1].theirs = 3;
     int code = spawn_start(&spawn, &pid);
     if (code) return why_errno(why, code, "start containerd");
     char text[64];

@@ -2,7 +2,7 @@
 # Runs labs with containerd 2 and runc in place of the machine's own. They are unpacked from Debian 14's packages into
 # build/containerd-2, once; nothing is installed.
 #
-#   tests/e2e/node/test_containerd_2.sh [SCRIPT…]       default: service pods pod_life pod_setup pod_care isolation devices
+#   tests/e2e/node/test_containerd_2.sh [SCRIPT…]       default: service pods pod_life pod_setup pod_care isolation devices run_once
 here=$(cd "$(dirname "$0")/../../.." && pwd)
 . "$here/scripts/lib/debian.sh"
 dir=$here/build/containerd-2
@@ -16,7 +16,7 @@ if [ ! -e "$dir/unpacked" ]; then
     patchelf --set-interpreter "$loader" --force-rpath --set-rpath "$(dirname "$loader")" "$(realpath "$dir/usr/bin/runc")" && touch "$dir/unpacked" || exit
 fi
 export PATH=$dir/usr/bin:$PATH
-[ $# -gt 0 ] || set -- service pods pod_life pod_setup pod_care isolation devices
+[ $# -gt 0 ] || set -- service pods pod_life pod_setup pod_care isolation devices run_once
 logs=${LOG_DIR:-$here/build/log/labs/test_containerd_2}
 
 (

@@ -443,6 +443,18 @@ static const char *plan_of(scene_t *s, const row_t *row) {
     "failed to create shim task: OCI runtime create failed: namespace path: lstat " \
     "/proc/0/ns/ipc: "                                                              \
     "no such file or directory: unknown"
+#define LATE "failed to start containerd task \"c1\": context canceled: unknown"
+Test(pod_plan, a_start_that_is_interrupted_in_its_last_step_has_an_unknown_outcome)
+{
+    pod_container_t c = {.state = CONTAINER_EXITED, .reason = "StartError", .message = LATE};
+    cr_expect(pod_is_outcome_unknown(&c));
+    c.message = "failed to start containerd task \"c1\": context deadline exceeded";
+    c.orphaned = true;
+    cr_expect(pod_is_outcome_unknown(&c));
+    c.message = "failed to create containerd task: context canceled";
+    cr_expect(!pod_is_outcome_unknown(&c));
+}
+
 Test(pod_plan, an_end_without_a_start_counts_unless_its_maker_died_over_it)
 {
     const struct {
@@ -456,6 +468,10 @@ Test(pod_plan, an_end_without_a_start_counts_unless_its_maker_died_over_it)
          {.reason = "StartError", .message = "no such command", .adopted = true},
          false},
         {"a new containerd swept it up", {.reason = "Unknown"}, true},
+        {"a new containerd killed it before its start", {.reason = "Error", .exit_code = 137}, true},
+        {"it ended while containerd was down", {.reason = "Completed"}, false},
+        {"it failed while containerd was down", {.reason = "Error", .exit_code = 1}, false},
+        {"the call was given up too late", {.reason = "StartError", .message = LATE}, false},
         {"the call was given up",
          {.reason = "StartError", .message = "x: context canceled: y"},
          true},

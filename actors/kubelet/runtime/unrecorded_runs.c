@@ -1,0 +1,64 @@
+#include "actors/kubelet/runtime/unrecorded_runs.h"
+#include "actors/kubelet/runtime/containerd.h"
+#include "runtime/base/fs.h"
+#include "runtime/base/log.h"
+#include "runtime/linux/own_process.h"
+#include <dirent.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <unistd.h>
+
+#define CONTAINERS "containerd/io.containerd.grpc.v1.cri/containers"
+
+// The message of a failed start says by itself how far that start came.
+static bool lacks_outcome(const char *status_path) {
+    char status[512];
+    return fs_read_start(status_path, status, sizeof status) &&
+           strstr(status, "\"StartedAt\":0,") && !strstr(status, "\"StartError\"");
+}
+
+// The first process holds this pipe until it executes the program, with runc and with crun.
+static bool waits_for_start(pid_t pid, const char *id) {
+    CLEANUP(close_fdp) int process = own_process_open_container(pid, id, id);
+    const int fds = process < 0 ? -1 : openat(process, "fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    DIR *dir = fds < 0 ? nullptr : fdopendir(fds);
+    bool waits = false;
+    for (const struct dirent *e; dir && !waits && (e = readdir(dir));) {
+        char target[PATH_MAX] = "";
+        waits = readlinkat(fds, e->d_name, target, sizeof target - 1) > 0 &&
+                has_suffix(target, "/exec.fifo");
+    }
+    if (dir) closedir(dir);
+    return waits;
+}
+
+static bool may_have_run(arena_t *arena, const char *run_dir, const char *id) {
+    // The tasks are lost with the run folder, as after a power failure.
+    if (fs_is_missing(arena_printf(arena, "%s/" CONTAINERS "/%s", run_dir, id))) return true;
+    const char *task = arena_printf(arena, "%s/" CONTAINERD_TASKS "/%s", run_dir, id);
+    char shim[PATH_MAX];
+    if (fs_read_start(arena_printf(arena, "%s/shim-binary-path", task), shim, sizeof shim) &&
+        *shim && !strstr(shim, "containerd-shim-runc-"))
+        return true; // the files of other shims prove nothing
+    const pid_t pid = (pid_t)fs_number_after(arena_printf(arena, "%s/init.pid", task), "");
+    return pid && !waits_for_start(pid, id);
+}
+
+void unrecorded_runs_find(const char *data_dir, const char *run_dir, bool is_down, map_t *ids) {
+    CLEANUP(arena_done) arena_t arena = {};
+    DIR *dir = opendir(arena_printf(&arena, "%s/" CONTAINERS, data_dir));
+    for (const struct dirent *e; dir && (e = readdir(dir));) {
+        const char *id = e->d_name;
+        const char *folder = arena_printf(&arena, "%s/" CONTAINERS "/%s", run_dir, id);
+        const char *mark = arena_printf(&arena, "%s/may-have-run", folder);
+        const bool is_new =
+            is_down &&
+            lacks_outcome(arena_printf(&arena, "%s/" CONTAINERS "/%s/status", data_dir, id)) &&
+            may_have_run(&arena, run_dir, id);
+        why_t why;
+        if (is_new && (fs_make_dirs(folder, 0755, &why) || fs_write(mark, "", 0, &why)))
+            log_warn("runtime", "%s; container %s may run twice", why.text, id);
+        if (is_new || !fs_find(mark)) map_put(ids, id, ids);
+    }
+    if (dir) closedir(dir);
+}

@@ -1,0 +1,83 @@
+#!/usr/bin/env bash
+# Troupe and containerd restart while containers start. None with the policy Never runs twice, and a restart of Troupe
+# fails none. Each run of a pod adds a line to a file.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+export NO_WAITING_POD=1
+lab_m1
+lab_long_timeouts m1
+RUNS=$WORK/runs GATE=$WORK/gate
+mkdir "$RUNS"
+# While GATE exists, `runc start` of a container does not return after the program has begun.
+cat > "$WORK/runc" << S
+#!/bin/sh
+case " \$* " in *" start "*) ;; *) exec runc "\$@" ;; esac
+runc "\$@" || exit
+for id; do :; done
+grep -qs 'container-type":"sandbox"' "$WORK/m1/run/containerd/io.containerd.runtime.v2.task/k8s.io/\$id/config.json" && exit
+while [ -e $GATE ]; do sleep 0.1 > /dev/null 2>&1; done
+S
+chmod +x "$WORK/runc"
+echo "runtimeHandlers: ['gated=$WORK/runc']" >> "$WORK/m1/config/kubelet.yaml"
+check "troupe up starts a cluster" m1_up
+await 60 m1_ready && await 60 ctl get serviceaccount default || exit
+ctl create -f - > /dev/null <<< '{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: gated}, handler: gated}'
+
+manifest() { # NAME POLICY [OF THE POD] [NEXT COMMAND]
+    echo "---
+{apiVersion: v1, kind: Pod, metadata: {name: $1, labels: {round: ${1%-*}}}, spec: {restartPolicy: $2, terminationGracePeriodSeconds: 0,
+  volumes: [{name: v, hostPath: {path: $RUNS}}], containers: [{name: c, image: busybox, volumeMounts: [{name: v, mountPath: /runs}],
+  command: [sh, -c, 'echo $1 >> /runs/${1%-*}; ${4:-}']}], ${3:-}}}"
+}
+create() { ctl create -f - > /dev/null; }
+pid_of_containerd() { cut -d ' ' -f 1 "$WORK/m1/run/containerd.pid"; }
+has_other_containerd() { [ "$(pid_of_containerd)" != "$1" ]; } # PID
+kill_containerd() { local pid; pid=$(pid_of_containerd); on m1 kill -9 "$pid"; await 60 has_other_containerd "$pid"; }
+restart_troupe() { troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; m1_up > /dev/null; }
+results() { # ROUND: a line with name, phase, reason and restarts for each pod
+    ctl get pods -l "round=$1" -o json |
+        jq -r '.items[] | [.metadata.name, .status.phase, (.status.containerStatuses[0] | .state.terminated.reason, .restartCount)] | join(" ")'
+}
+have_ended() { local all; all=$(results "$1") && [ -n "$all" ] && ! grep -vE ' (Succeeded|Failed) ' <<< "$all"; } # ROUND
+none_ran_twice() { ! sort "$RUNS/$1" | uniq -d | grep .; }                                                        # ROUND
+all_completed() { ! results "$1" | grep -v ' Succeeded Completed 0$'; }                                           # ROUND
+await_first_run() { for _ in {1..6000}; do [ ! -s "$RUNS/$1" ] || return 0; wait_s 0.01; done; not_ok "$1: a pod runs"; } # ROUND
+
+# ---- bursts ------------------------------------------------------------------------------------------------------
+for action in restart_troupe kill_actors kill_containerd; do
+    for number in 1 2; do
+        round=${action//_/}$number
+        for i in {1..8}; do manifest "$round-$i" Never; done | create &
+        await_first_run "$round"; $action; wait $!
+        await 120 have_ended "$round"
+        check "$action in a burst: no pod runs twice" none_ran_twice "$round"
+        [ $action = kill_containerd ] || check "and all succeed" all_completed "$round"
+    done
+done
+has_no_shim() { ! on m1 pgrep -ax containerd-shim; }
+check "finished pods keep no shim" until_true 30 has_no_shim
+
+# ---- the program has run, and its start has not returned ---------------------------------------------------------
+interrupt() { # ROUND POLICY ACTION [NEXT COMMAND]
+    : > "$GATE"
+    manifest "$1-1" "$2" 'runtimeClassName: gated' "${4:-}" | create
+    await_first_run "$1"; $3; rm "$GATE"
+}
+for action in restart_troupe kill_actors; do
+    round=late${action//_/}
+    interrupt "$round" Never $action; await 120 have_ended "$round"
+    check "$action at the end of a start: the pod runs once" none_ran_twice "$round"
+    check "and succeeds" all_completed "$round"
+done
+interrupt never Never kill_containerd; await 120 have_ended never
+check "containerd is killed at the end of a start: the pod runs once" none_ran_twice never
+check_text "and its result is true or unknown" '(Succeeded Completed|Failed ContainerStatusUnknown) 0$' "$(results never)"
+interrupt always Always kill_containerd "[ \$(wc -l < /runs/always) = 1 ] || exec sleep 7001"
+await 120 ctl wait --for=condition=Ready pod/always-1 --timeout=5s
+check_text "a repeat counts as a restart" ' Running  1$' "$(results always)"
+
+# ---- a slow shim -------------------------------------------------------------------------------------------------
+process=$(on m1 pgrep -fx 'sleep 7001') shim=$(on m1 ps -o ppid= -p "$process" | xargs)
+on m1 kill -STOP "$shim"; kill_containerd; wait_s 14; on m1 kill -CONT "$shim"
+await 120 ctl exec always-1 -- true
+check "a shim that stalls while containerd starts keeps its pod" test "$(on m1 pgrep -fx 'sleep 7001')" = "$process"
