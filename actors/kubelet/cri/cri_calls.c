@@ -307,6 +307,8 @@ static void on_answer(void *arg, const grpc_result_t *result) {
                     result->err);
     if (call->route->class == CALL_PULL) image_gate_end_pull(&self->gate, call, result);
     if (is_sandbox_start(call)) cri_shims_end_start(me, call->number, result);
+    if (call->route->request == &cri__stop_pod_sandbox_request__descriptor)
+        shim_sweep_schedule(&self->shims);
     if (end_source(me, call, result)) {
         caller_fail(me, &call->caller, ERR_UNAVAILABLE,
                     "the pull must be repeated to get its error");

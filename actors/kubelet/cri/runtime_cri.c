@@ -182,7 +182,7 @@ static void on_timer(actor_t *me, uint64_t tag) {
     else if (tag == TAG_UNPACK)
         (void)unpack_on(me, child_timer(&self->unpacker.child, me, tag));
     else if (tag == TAG_SHIMS)
-        shim_sweep_on_timer(&self->shims);
+        shim_sweep_on_timer(&self->shims, shim_groups_has_start(&self->shim_groups));
     else if (tag == TAG_SYNC)
         layer_sync_run(&self->layers);
     else if (tag == TAG_SYNC_CHILD)

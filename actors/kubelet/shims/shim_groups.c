@@ -82,6 +82,12 @@ const char *shim_groups_find(const shim_groups_t *groups, const char *id) {
     return NULL;
 }
 
+bool shim_groups_has_start(const shim_groups_t *groups) {
+    for (size_t i = 0; i < groups->len; i++)
+        if (!groups->at[i].id) return true;
+    return false;
+}
+
 void shim_groups_done(shim_groups_t *groups) {
     while (groups->len) remove_at(groups, groups->len - 1);
     vec_done(groups);

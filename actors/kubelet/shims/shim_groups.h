@@ -33,4 +33,6 @@ void shim_groups_end_start(shim_groups_t *groups, uint64_t call, const char *id)
 // `id` NULL: all sandboxes that run.
 void shim_groups_remove(shim_groups_t *groups, const char *id);
 const char *shim_groups_find(const shim_groups_t *groups, const char *id); // NULL: it has no group
+// Returns whether a sandbox of any group is being created.
+bool shim_groups_has_start(const shim_groups_t *groups);
 void shim_groups_done(shim_groups_t *groups);

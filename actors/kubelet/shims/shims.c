@@ -1,6 +1,7 @@
 #include "actors/kubelet/shims/shims.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/cri.pb-c.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/own_process.h"
@@ -95,19 +96,20 @@ bool shims_find_children(const shim_list_t *shims, shim_children_t *out) {
     return true;
 }
 
-// ---- shims of removed sandboxes -----------------------------------------------------------------
+// ---- shims of stopped sandboxes -----------------------------------------------------------------
 // A shim stays while it has a container. Otherwise containerd is asked for its first sandbox. One
 // that is being created has only a container, so both must be missing.
 //
-//     Containers/Get ── not found ─► PodSandboxStatus ── not found ─► SIGKILL
-static void ask_container(shim_sweep_t *s);
+//     PodSandboxStatus ── not found ─► Containers/Get ── not found ─► SIGKILL
+//            └── not ready ───────────────────────────────────────────────┘
+static void ask_sandbox(shim_sweep_t *s);
 
 static const shim_t *current(const shim_sweep_t *s) { return &s->queue.at[s->queue.len - 1]; }
 
 static void go_to_next(shim_sweep_t *s, err_t err) {
     if (err && err != ERR_NOT_FOUND) shim_sweep_schedule(s);
     s->queue.len--;
-    ask_container(s);
+    ask_sandbox(s);
 }
 
 // It does not rely on the groups that the runtime's actor remembers.
@@ -120,22 +122,44 @@ static void drop_shims_with_children(shim_list_t *shims) {
     vec_done(&children);
 }
 
-static void on_sandbox(void *arg, const grpc_result_t *result) {
-    shim_sweep_t *s = arg;
+static void kill_current(const shim_sweep_t *s) {
     shim_t now; // the pid may belong to another process by now
-    CLEANUP(close_fdp)
-    int process = result->err == ERR_NOT_FOUND ? open_shim(current(s)->pid, s->socket, &now) : -1;
+    CLEANUP(close_fdp) int process = open_shim(current(s)->pid, s->socket, &now);
     if (process >= 0 && streq(now.id, current(s)->id) &&
         pidfd_send_signal(process, SIGKILL, NULL, 0) == 0)
-        log_info(actor_address(s->me), "sandbox %s is removed: killed its shim (pid %d)", now.id,
+        log_info(actor_address(s->me), "sandbox %s has ended: killed its shim (pid %d)", now.id,
                  (int)now.pid);
-    go_to_next(s, result->err);
 }
 
 static void on_container(void *arg, const grpc_result_t *result) {
+    if (result->err == ERR_NOT_FOUND) kill_current(arg);
+    go_to_next(arg, result->err);
+}
+
+static bool is_stopped(arena_t *arena, const grpc_result_t *result) {
+    void *reply;
+    if (result->err || msg_unpack(arena, &cri__pod_sandbox_status_response__descriptor,
+                                  result->body, &reply, NULL))
+        return false;
+    const Cri__PodSandboxStatus *status = ((const Cri__PodSandboxStatusResponse *)reply)->status;
+    return status && status->state == CRI__POD_SANDBOX_STATE__SANDBOX_NOTREADY;
+}
+
+static void on_sandbox(void *arg, const grpc_result_t *result) {
     shim_sweep_t *s = arg;
-    if (result->err != ERR_NOT_FOUND) {
-        go_to_next(s, result->err);
+    if (is_stopped(actor_arena(s->me), result))
+        s->is_pod_joining ? shim_sweep_schedule(s) : kill_current(s);
+    if (result->err != ERR_NOT_FOUND) return go_to_next(s, result->err);
+    Containerd__GetContainerRequest request = {.base.descriptor =
+                                                   &containerd__get_container_request__descriptor,
+                                               .id = current(s)->id};
+    (void)grpc_call(s->grpc, "/containerd.services.containers.v1.Containers/Get", &request.base,
+                    CALL_TIMEOUT_MS, on_container, s);
+}
+
+static void ask_sandbox(shim_sweep_t *s) {
+    if (!s->queue.len) {
+        vec_done(&s->queue);
         return;
     }
     Cri__PodSandboxStatusRequest request = {.base.descriptor =
@@ -145,27 +169,16 @@ static void on_container(void *arg, const grpc_result_t *result) {
                     CALL_TIMEOUT_MS, on_sandbox, s);
 }
 
-static void ask_container(shim_sweep_t *s) {
-    if (!s->queue.len) {
-        vec_done(&s->queue);
-        return;
-    }
-    Containerd__GetContainerRequest request = {.base.descriptor =
-                                                   &containerd__get_container_request__descriptor,
-                                               .id = current(s)->id};
-    (void)grpc_call(s->grpc, "/containerd.services.containers.v1.Containers/Get", &request.base,
-                    CALL_TIMEOUT_MS, on_container, s);
-}
-
-void shim_sweep_on_timer(shim_sweep_t *s) {
+void shim_sweep_on_timer(shim_sweep_t *s, bool is_pod_joining) {
     s->is_due = s->queue.len > 0;
     if (s->is_due) {
         actor_timer(s->me, s->timer_tag, DELAY_MS);
         return;
     }
+    s->is_pod_joining = is_pod_joining;
     shims_find(s->socket, &s->queue);
     drop_shims_with_children(&s->queue);
-    ask_container(s);
+    ask_sandbox(s);
 }
 
 void shim_sweep_schedule(shim_sweep_t *s) {

@@ -1,7 +1,8 @@
 // shims - finds the shim processes of a containerd, and kills those that have no pod any more.
 //
 // A shim is the parent of the containers of some pods, and it outlives containerd. If containerd is
-// killed while it creates a sandbox, the next one removes that sandbox but never ends its shim.
+// killed while it creates a sandbox, the next one removes that sandbox but never ends its shim. A
+// shim also stays if it has a task of an interrupted start that containerd has forgotten.
 #pragma once
 #include "runtime/actor/kit.h"
 #include "runtime/base/vec.h"
@@ -42,11 +43,12 @@ typedef struct {
     char *socket;       // owned; NULL: containerd is not ours, and nothing is checked
     uint64_t timer_tag; // the owner passes this timer on
     shim_list_t queue;  // containerd is being asked about the last one
-    bool is_due;
+    bool is_due, is_pod_joining;
 } shim_sweep_t;
 
 void shim_sweep_init(shim_sweep_t *s, actor_t *me, grpc_t *grpc, const char *socket,
                      uint64_t timer_tag);
 void shim_sweep_done(shim_sweep_t *s); // after grpc_destroy
 void shim_sweep_schedule(shim_sweep_t *s);
-void shim_sweep_on_timer(shim_sweep_t *s);
+// `is_pod_joining`: a sandbox is being created, perhaps in the shim of one that has just stopped.
+void shim_sweep_on_timer(shim_sweep_t *s, bool is_pod_joining);
