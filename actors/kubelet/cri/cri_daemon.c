@@ -1,7 +1,7 @@
 // cri_daemon - starts or adopts the process of containerd, and starts it again when it exits.
 #include "actors/kubelet/cri/cri_state.h"
+#include "actors/kubelet/cri/unrecorded_runs.h"
 #include "actors/kubelet/runtime/cni_cache.h"
-#include "actors/kubelet/runtime/unrecorded_runs.h"
 #include "runtime/base/log.h"
 #include "runtime/retry/backoff.h"
 #include <signal.h>

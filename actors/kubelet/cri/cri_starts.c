@@ -4,7 +4,7 @@
 // that may have run (unrecorded_runs.h) is not started, and is reported as ended.
 #include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/plan/pod_plan.h"
-#include "actors/kubelet/runtime/start_keeper.h"
+#include "actors/kubelet/shims/start_keeper.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"

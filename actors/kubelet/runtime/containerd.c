@@ -4,7 +4,7 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "actors/kubelet/runtime/containerd_extra.h"
 #include "actors/kubelet/runtime/crun_version.h"
-#include "actors/kubelet/runtime/start_keeper.h"
+#include "actors/kubelet/shims/start_keeper.h"
 #include "actors/kubelet/shims/pod_shim.h"
 #include "actors/kubelet/shims/shims.h"
 #include "actors/kubelet/volumes/mounts.h"

@@ -1,4 +1,4 @@
-#include "actors/kubelet/runtime/unrecorded_runs.h"
+#include "actors/kubelet/cri/unrecorded_runs.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"

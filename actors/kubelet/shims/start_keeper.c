@@ -1,4 +1,4 @@
-#include "actors/kubelet/runtime/start_keeper.h"
+#include "actors/kubelet/shims/start_keeper.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <sys/socket.h>
