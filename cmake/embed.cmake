@@ -1,4 +1,4 @@
-# troupe_embed(TARGET TABLE FILE...) compiles files into a library, as a table of runtime/base/embedded.h.
+# troupe_embed(TARGET TABLE FILE...) compiles files into a library, as a table of runtime/bundle/embedded.h.
 function(troupe_embed target table)
     set(source ${CMAKE_BINARY_DIR}/${table}.c)
     set(arrays)
@@ -11,7 +11,7 @@ function(troupe_embed target table)
         string(APPEND rows "    {\"${name}\", {${array}, sizeof ${array} - 1}},\n")
     endforeach()
     file(CONFIGURE OUTPUT ${source} CONTENT
-        "#include \"runtime/base/embedded.h\"\n${arrays}const embedded_file_t ${table}[] = {\n${rows}    {}};\n")
+        "#include \"runtime/bundle/embedded.h\"\n${arrays}const embedded_file_t ${table}[] = {\n${rows}    {}};\n")
     target_sources(${target} PRIVATE ${source})
 endfunction()
 

@@ -1,5 +1,5 @@
 #include "cli/troupe/topology/builtin.h"
-#include "runtime/base/embedded.h"
+#include "runtime/bundle/embedded.h"
 
 extern const embedded_file_t embedded_configs[];
 
