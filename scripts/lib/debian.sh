@@ -6,6 +6,12 @@ debian_mirror() {
     apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Label: Debian' | awk 'NR == 1 {url = $0} END {print url ? url : "http://deb.debian.org/debian"}'
 }
 
+# Prints the line of sources.list for the security updates, if this machine gets its own.
+debian_security() { # RELEASE ARCH[,ARCH]
+    apt-get indextargets --format "deb [arch=$2 signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] \$(REPO_URI) $1-security main" \
+        'Created-By: Packages' 'Label: Debian-Security' | sort -u
+}
+
 debian_root() { # DIR RELEASE MMDEBSTRAP-OPTION…
     mmdebstrap --quiet "${@:3}" "$2" "$1" "$(debian_mirror)"
 }
@@ -20,8 +26,7 @@ debian_apt() { # DIR RELEASE ARCH PROGRAM ARGUMENT…
     if [ ! -d "$dir" ]; then
         mkdir -p "$dir/lists/partial" "$dir/cache"
         echo "deb [arch=$3 signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $(debian_mirror) $2 main" > "$dir/sources.list"
-        [ -z "${SECURITY:-}" ] || apt-get indextargets --format "deb [arch=$3 signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] \$(REPO_URI) $2-security main" \
-            'Created-By: Packages' 'Label: Debian-Security' | sort -u >> "$dir/sources.list"
+        [ -z "${SECURITY:-}" ] || debian_security "$2" "$3" >> "$dir/sources.list"
         apt-get "${options[@]}" -qq update >&2 || return
     fi
     "$4" "${options[@]}" "${@:5}"
