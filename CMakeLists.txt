@@ -55,7 +55,8 @@ add_compile_options(-Ulinux -Uunix)
 add_compile_definitions(_GNU_SOURCE)
 include(cmake/hardening.cmake)
 if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo")
-    add_link_options(-Wl,--gc-sections)
+    # Debian's GCC has the last three by default; another one may not.
+    add_link_options(-Wl,--gc-sections,--as-needed,--build-id,--hash-style=gnu)
     # The descriptors of messages have 30,000 pointers. Unpacked, their relocations take 700 KiB.
     include(CheckLinkerFlag)
     check_linker_flag(C "-Wl,--fatal-warnings,-z,pack-relative-relocs" LINKER_PACKS_RELOCATIONS)
