@@ -12,6 +12,11 @@ debian_security() { # RELEASE ARCH[,ARCH]
         'Created-By: Packages' 'Label: Debian-Security' | sort -u
 }
 
+# Prints Debian's libstdc++ and libgcc_s, for LD_PRELOAD. Where GCC 16 is installed, the loader takes that one's.
+debian_gcc_libraries() {
+    dpkg -L {libstdc++6,libgcc-s1}:"$(dpkg --print-architecture)" | grep -E '/lib(stdc\+\+\.so\.6\.[0-9.]+|gcc_s\.so\.1)$' | paste -s -d :
+}
+
 debian_root() { # DIR RELEASE MMDEBSTRAP-OPTION…
     mmdebstrap --quiet "${@:3}" "$2" "$1" "$(debian_mirror)"
 }
