@@ -196,8 +196,9 @@ if cmake --build "$here/build/release" --target share > "$WORK/share.log" 2>&1; 
     "$BIN/troupectl" --help | awk '/^Flags/ {exit} /^  [a-z]/ && $1 != "troupectl" {print ".Ss " $1}' | sort > "$WORK/verbs"
     check "the help names verbs" grep -qx '.Ss apply' "$WORK/verbs"
     check_empty "the man page knows every verb" comm -23 "$WORK/verbs" <(sort "$WORK/installed/share/man/man1/troupectl.1")
-    # Libraries of C's own base (libc, libm) are on every machine; all others are counted.
-    size=$({ find "$WORK/installed" -type f; ldd "$WORK/installed/bin/troupe" | awk '/=>/ && !/libc\.so|libm\.so/ {print $3}' | xargs -n1 readlink -f; } | sort -u | xargs stat -c %s | awk '{s += $1} END {print int(s / 1048576)}')
+    # Libraries of C's own base (libc, libm) are on every machine; all others are counted, as Debian has them.
+    libraries=$(. "$here/scripts/lib/debian.sh"; LD_PRELOAD=$(debian_gcc_libraries) ldd "$WORK/installed/bin/troupe" | grep -o '/[^ ]*' | grep -Ev '/(libc\.so|libm\.so|ld-linux)')
+    size=$({ find "$WORK/installed" -type f; xargs readlink -f <<< "$libraries"; } | sort -u | xargs stat -c %s | awk '{s += $1} END {print int(s / 1048576)}')
     [ "$size" -le 40 ] && ok "all installed files and libraries: $size MiB" || not_ok "all installed files and libraries: $size MiB, at most 40"
 else not_ok "the man pages are made"; fi
 check_text "bash completes verbs" 'port-forward' "$(bash -c "PATH='$BIN':\$PATH; source <(troupectl completion bash); COMP_WORDS=(troupectl po) COMP_CWORD=1; _troupectl; echo \${COMPREPLY[*]}")"
