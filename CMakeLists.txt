@@ -35,7 +35,10 @@ if(CCACHE)
 endif()
 
 # Asserts stay on in production: they guard against our own mistakes. Hence no NDEBUG.
-set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g1 -fno-plt -ffunction-sections -fdata-sections")
+# Without columns the tables of lines have half the size.
+set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g1 -gno-column-info -fno-plt -ffunction-sections -fdata-sections")
+# GCC 16 would save registers with mov in place of push, which makes the code 6% larger.
+add_compile_options($<$<AND:$<CONFIG:RelWithDebInfo>,$<C_COMPILER_ID:GNU>>:-fno-shrink-wrap-separate>)
 # -Og compiles in two thirds of the time of -O1. It warns wrongly of uninitialized variables.
 set(CMAKE_C_FLAGS_DEBUG "-Og -g${TROUPE_DEBUG_LEVEL} -fno-omit-frame-pointer")
 add_compile_options($<$<AND:$<CONFIG:Debug>,$<C_COMPILER_ID:GNU>>:-Wno-maybe-uninitialized>)

@@ -14,8 +14,6 @@ function(troupe_layer name)
     if(sources)
         add_library(${name} STATIC ${sources})
         target_link_libraries(${name} PRIVATE troupe_flags)
-        # Without columns the tables of lines have half the size.
-        target_compile_options(${name} PRIVATE $<$<CONFIG:RelWithDebInfo>:-gno-column-info>)
         set(scope PUBLIC)
     else()
         add_library(${name} INTERFACE)
@@ -23,6 +21,14 @@ function(troupe_layer name)
     endif()
     target_include_directories(${name} ${scope} ${CMAKE_SOURCE_DIR})
 endfunction()
+
+# Generated code needs no tables of lines, and its static arrays need no names.
+if(CMAKE_BUILD_TYPE STREQUAL "RelWithDebInfo" AND CMAKE_C_COMPILER_ID STREQUAL "GNU")
+    foreach(library proto_k8s proto_troupe)
+        target_compile_options(${library} PRIVATE -g0)
+        add_custom_command(TARGET ${library} POST_BUILD COMMAND ${CMAKE_STRIP} --discard-all $<TARGET_FILE:${library}>)
+    endforeach()
+endif()
 
 # Simulations spend most of their time in these folders.
 file(GLOB hot_sources runtime/base/*.c runtime/actor/*.c runtime/sim/*.c runtime/api/message/*.c store/raft/*.c)
