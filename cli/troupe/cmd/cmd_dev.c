@@ -132,6 +132,7 @@ static err_t find_kept(dev_flags_t *f, why_t *why) {
     if (!err && o->folder) err = dev_record_read(&f->arena, o->folder, &was, why);
     if (err || !o->folder) return err;
     o->former_port = was.port;
+    o->former_host = was.host;
     o->is_kept = true;
     if (f->from)
         return why_set(why, ERR_EXISTS,
@@ -174,7 +175,7 @@ static err_t run_cluster(dev_flags_t *f, why_t *why) {
     if (err) return err;
     dev_cluster_t cluster;
     err = start(&cluster, f, why);
-    if (!err && f->name) err = dev_name_publish(&name, cluster.folder, why);
+    if (!err && f->name) err = dev_name_publish(&name, cluster.folder, f->cluster.is_kept, why);
     if (!err) err = dev_session_run(&cluster, f->command.at, f->has_ui, &f->exit_code, why);
     dev_cluster_stop(&cluster);
     return err;

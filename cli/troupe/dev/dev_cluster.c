@@ -206,12 +206,13 @@ static err_t open_folder(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
 }
 
 err_t dev_cluster_start(dev_cluster_t *c, const dev_options_t *o, why_t *why) {
-    *c = (dev_cluster_t){.lock_fd = -1, .signal_fd = -1, .parent_fd = -1, .status_fd = -1};
+    *c = (dev_cluster_t){
+        .host_fd = -1, .lock_fd = -1, .signal_fd = -1, .parent_fd = -1, .status_fd = -1};
     const bool has_containers = o->shape.has_containers;
     CLEANUP(close_fdp) int listener_fd = -1;
     err_t err = open_signals(c, why);
     c->cgroup = o->cgroup;
-    if (!err && has_containers) err = dev_containers_prepare(c, why);
+    if (!err && has_containers) err = dev_containers_prepare(c, o, why);
     if (!err) err = open_folder(c, o, why);
     if (!err &&
         (o->port || !o->former_port || open_listener(c, o, o->former_port, &listener_fd, why)))
@@ -291,12 +292,15 @@ static void remove_folder(dev_cluster_t *c) {
     dev_folder_remove(c->folder);
 }
 
-// The machines of a kept cluster take their time to shut down. A further signal ends that.
+// The machines of a kept cluster take their time to shut down. Only `delete` cuts that short.
 static void await_parent(dev_cluster_t *c) {
     struct pollfd fds[] = {{c->parent_fd, POLLIN, 0}, {c->signal_fd, POLLIN, 0}};
     struct signalfd_siginfo info;
-    while (read(c->signal_fd, &info, sizeof info) > 0) continue;
-    if (poll(fds, LENGTH_OF(fds), -1) > 0) pidfd_send_signal(c->parent_fd, SIGTERM, NULL, 0);
+    do {
+        while (read(c->signal_fd, &info, sizeof info) > 0) continue;
+    } while (poll(fds, LENGTH_OF(fds), -1) > 0 && !fds[0].revents &&
+             !dev_folder_is_disposable(c->folder));
+    pidfd_send_signal(c->parent_fd, SIGTERM, NULL, 0);
 }
 
 void dev_cluster_stop(dev_cluster_t *c) {
@@ -309,6 +313,7 @@ void dev_cluster_stop(dev_cluster_t *c) {
     }
     if (c->folder) remove_folder(c);
     close_fdp(&c->lock_fd);
+    close_fdp(&c->host_fd);
     close_fdp(&c->parent_fd);
     close_fdp(&c->status_fd);
     close_fdp(&c->signal_fd);

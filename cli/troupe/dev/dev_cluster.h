@@ -14,6 +14,7 @@ typedef struct {
     const char *address; // of the HTTPS API; NULL: 127.0.0.1
     int64_t port;        // 0: any that is free
     int64_t former_port; // tried first if `port` is 0
+    int64_t former_host; // tried first; 0: none
     const char *name;    // NULL: it has none
     bool is_kept;        // its folder will be
     const char *folder;  // a kept one, to start again; NULL: a new one
@@ -34,6 +35,8 @@ typedef struct {
     const char *server; // the URL of the HTTPS API
     const char *cgroup; // that is delegated to its machines; NULL: none
     int port;           // of the HTTPS API
+    int host;           // with containers, its ports open on 127.0.0.HOST
+    int host_fd;        // claims that address
     int lock_fd;
     int signal_fd; // has SIGINT, SIGTERM, SIGHUP and SIGQUIT, which stay blocked
     int parent_fd; // a pidfd: readable when the cluster has ended

@@ -3,7 +3,7 @@
 #include "cli/troupe/dev/dev_cluster.h"
 
 // Checks the computer, and takes a delegated cgroup or says that there is none.
-err_t dev_containers_prepare(dev_cluster_t *c, why_t *why) MUST_USE;
+err_t dev_containers_prepare(dev_cluster_t *c, const dev_options_t *options, why_t *why) MUST_USE;
 // Runs the machines in place of the parent process, until SIGTERM comes.
 err_t dev_containers_run(dev_cluster_t *c, const dev_options_t *o, int status_fd,
                          why_t *why) MUST_USE;

@@ -15,7 +15,7 @@
 #include <unistd.h>
 
 #define PREFIX       "troupe-dev-"
-#define NAMED_PREFIX "named-dev-"
+#define NAMED_PREFIX "named-dev-" // earlier releases remove each unused folder with PREFIX
 #define DISPOSABLE   "disposable"
 
 enum {
@@ -66,14 +66,11 @@ bool dev_folder_has_containers(const char *path) {
     return !fs_is_missing(machines);
 }
 
-bool dev_folder_is_named(const char *path) {
-    CLEANUP(free_charp) char *real = realpath(path, NULL);
-    return real && has_prefix(strrchr(real, '/') + 1, NAMED_PREFIX);
-}
+bool dev_folder_is_temporary_name(const char *path) { return has_prefix(basename(path), PREFIX); }
 
-bool dev_folder_is_kept(const char *path) {
+bool dev_folder_is_disposable(const char *path) {
     CLEANUP(free_charp) char *mark = str_printf("%s/" DISPOSABLE, path);
-    return dev_folder_is_named(path) && access(mark, F_OK);
+    return access(mark, F_OK) == 0;
 }
 
 void dev_folder_keep(const char *path) {
@@ -88,12 +85,13 @@ err_t dev_folder_give_up(const char *path, why_t *why) {
     return fs_write(mark, "", 0, why);
 }
 
-// The mark stays until the files of other ids are gone, so a later start can try again.
+// The mark stays until all files are gone, so a later start can try again.
 void dev_folder_remove(const char *path) {
-    if (dev_folder_is_kept(path)) return;
+    if (!dev_folder_is_disposable(path)) return;
     CLEANUP(free_charp) char *machines = str_printf("%s/" SITE_MACHINES, path);
     if (dev_folder_has_containers(path)) user_namespace_remove(machines);
-    if (!dev_folder_has_containers(path)) (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL);
+    if (!dev_folder_has_containers(path) && tree_remove(path, TREE_MOUNTS_STAY, NULL))
+        (void)!dev_folder_give_up(path, NULL);
 }
 
 void dev_folder_remove_if_abandoned(const char *path) {
@@ -129,7 +127,7 @@ err_t dev_folder_make(arena_t *arena, dev_folder_use_t use, const char **ret_pat
     if (!mkdtemp(path))
         return why_errno(why, errno, "make a folder in %s (%s names another place)", base,
                          needs_disk ? "XDG_CACHE_HOME" : "TMPDIR");
-    err_t err = use.is_named ? dev_folder_give_up(path, why) : ERR_OK;
+    err_t err = dev_folder_give_up(path, why);
     if (!err) err = dev_folder_open(path, ret_lock_fd, why);
     if (!err) err = fs_write(arena_printf(arena, "%s/" DEV_MARK, path), "", 0, why);
     if (err) (void)!tree_remove(path, TREE_MOUNTS_STAY, NULL);

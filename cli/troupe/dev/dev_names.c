@@ -1,5 +1,6 @@
 #include "cli/troupe/dev/dev_names.h"
 #include "cli/troupe/dev/dev_folder.h"
+#include "cli/troupe/dev/dev_record.h"
 #include "cli/troupe/dev/dev_session.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/api/print/table.h"
@@ -49,10 +50,19 @@ static err_t await_end(const char *name, const char *link, pid_t pid, why_t *why
     return ERR_OK;
 }
 
+// A name is free only if its folder is disposable, or was a temporary one and is gone. Any other
+// folder may have the user's data, also if it is missing now or cannot be read.
+static bool is_kept(const char *link) {
+    char target[PATH_MAX] = "";
+    if (fs_is_missing(link) || dev_folder_is_disposable(link)) return false;
+    return readlink(link, target, sizeof target - 1) < 0 || !dev_folder_is_temporary_name(target) ||
+           !access(link, F_OK) || errno != ENOENT;
+}
+
 // A reboot or a kill of all its processes leaves the files also of a cluster that is not kept.
 static void remove_leftovers(const char *link) {
     CLEANUP(free_charp) char *folder = realpath(link, NULL);
-    if (dev_folder_is_kept(link)) return;
+    if (is_kept(link)) return;
     if (folder) dev_folder_remove_if_abandoned(folder);
     (void)unlink(link);
 }
@@ -97,15 +107,14 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
     return err;
 }
 
-err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) {
+err_t dev_name_publish(dev_name_t *name, const char *folder, bool keeps_folder, why_t *why) {
     CLEANUP(close_fdp) int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
     // A relative link lets the user move the cache.
     CLEANUP(free_charp) char *relative = str_printf("..%s", strrchr(folder, '/'));
-    if (!dev_folder_is_kept(folder) &&
-        symlink(dev_folder_is_named(folder) ? relative : folder, name->link))
+    if (dev_folder_is_disposable(folder) && symlink(keeps_folder ? relative : folder, name->link))
         return why_errno(why, errno, "%s", name->link);
     fs_sync_parent(name->link);
-    dev_folder_keep(folder);
+    if (keeps_folder) dev_folder_keep(folder);
     dev_session_set_variables(name->link, DEV_PRINT_EXPORTS);
     prctl(PR_SET_PDEATHSIG, 0);
     for (int fd = 0; fd <= STDERR_FILENO; fd++) dup2(null_fd, fd);
@@ -114,7 +123,7 @@ err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) {
 }
 
 void dev_name_done(dev_name_t *name) {
-    if (name->link && !dev_folder_is_kept(name->link)) (void)unlink(name->link);
+    if (name->link && !is_kept(name->link)) (void)unlink(name->link);
     close_fdp(&name->lock_fd);
 }
 
@@ -126,7 +135,7 @@ static err_t not_found(const char *name, why_t *why) {
 err_t dev_names_find(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
     const err_t err = link_of(arena, name, ret_link, why);
     if (err || (keeper_of(*ret_link) && dev_folder_is(*ret_link))) return err;
-    if (!dev_folder_is_kept(*ret_link)) return not_found(name, why);
+    if (!dev_record_exists(*ret_link) || !is_kept(*ret_link)) return not_found(name, why);
     return why_set(why, ERR_NOT_FOUND, "the cluster %s is stopped; run `troupe dev start %s`", name,
                    name);
 }
@@ -136,13 +145,20 @@ err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_fol
     char target[PATH_MAX] = "";
     err_t err = link_of(arena, name, &link, why);
     *ret_folder = NULL;
-    if (err) return err;
-    if (readlink(link, target, sizeof target - 1) > 0 && has_prefix(target, "../") &&
-        access(link, F_OK))
-        return why_set(why, ERR_NOT_FOUND,
-                       "%s/%s is missing; put it back, or run `troupe dev delete %s`",
-                       dev_folder_cache(arena), target + strlen("../"), name);
-    if (!dev_folder_is_kept(link)) return ERR_OK;
+    if (err || !is_kept(link)) return err;
+    if (access(link, F_OK) && readlink(link, target, sizeof target - 1) > 0)
+        return why_set(
+            why, ERR_NOT_FOUND, "%s is missing; put it back, or run `troupe dev delete %s`",
+            has_prefix(target, "../")
+                ? arena_printf(arena, "%s/%s", dev_folder_cache(arena), target + strlen("../"))
+                : target,
+            name);
+    if (!dev_record_exists(link) && keeper_of(link)) return ERR_OK; // an earlier release runs it
+    if (!dev_record_exists(link))
+        return why_set(why, ERR_EXISTS,
+                       "%s cannot be read, or is left from an earlier release; `troupe dev delete "
+                       "%s` deletes it and frees the name",
+                       link, name);
     const char *mark = arena_printf(arena, "%s/" STOPPING, link);
     if (!fs_is_missing(mark)) err = await_end(name, link, keeper_of(link), why);
     if (!err) (void)unlink(mark);
@@ -162,11 +178,13 @@ err_t dev_names_list(why_t *why) {
     for (size_t i = 0; i < locks.gl_pathc; i++) {
         const char *name =
             arena_strndup(&arena, locks.gl_pathv[i], strcspn(locks.gl_pathv[i], "."));
-        if (!(keeper_of(name) && dev_folder_is(name)) && !dev_folder_is_kept(name)) continue;
+        if (!(keeper_of(name) && dev_folder_is(name)) && !is_kept(name)) continue;
         vec_push(&cells, name);
         vec_push(&cells, dev_folder_has_containers(name) ? "containers" : "simulated");
         vec_push(&cells, arena_printf(&arena, "%s/%s/" DEV_KUBECONFIG, clusters, name));
-        vec_push(&cells, keeper_of(name) ? "running" : "stopped");
+        vec_push(&cells, keeper_of(name)           ? "running"
+                         : dev_record_exists(name) ? "stopped"
+                                                   : "unusable");
     }
     text_t out = {.arena = &arena};
     table_print_cells(cells.at, cells.len / LENGTH_OF(header), LENGTH_OF(header), NULL, &out);
@@ -188,7 +206,8 @@ err_t dev_names_stop(const char *name, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *link = "";
     const err_t err = link_of(&arena, name, &link, why);
-    if (err || dev_folder_is_kept(link)) return err ? err : end_keeper(name, link, why);
+    if (err) return err;
+    if (is_kept(link) && dev_record_exists(link)) return end_keeper(name, link, why);
     if (!keeper_of(link)) return not_found(name, why);
     return why_set(why, ERR_UNSUPPORTED,
                    "the cluster %s is not kept on disk, or is still starting; `troupe dev delete "
@@ -201,8 +220,12 @@ err_t dev_names_delete(const char *name, why_t *why) {
     const char *link = "";
     err_t err = link_of(&arena, name, &link, why);
     if (!err && !keeper_of(link) && fs_is_missing(link)) return not_found(name, why);
-    if (!err && dev_folder_is_kept(link)) err = dev_folder_give_up(link, why);
+    CLEANUP(free_charp) char *folder = realpath(link, NULL);
+    if (!err && dev_folder_is(link)) err = dev_folder_give_up(link, why);
     if (!err) err = end_keeper(name, link, why);
-    if (!err) remove_leftovers(link);
-    return err;
+    if (err || keeper_of(link)) return err; // a new cluster has the name
+    if (folder) dev_folder_remove_if_abandoned(folder);
+    (void)unlink(link);
+    if (!folder || fs_is_missing(folder)) return ERR_OK;
+    return why_set(why, ERR_IO, "%s could not be deleted; remove it yourself", folder);
 }

@@ -14,8 +14,9 @@ typedef struct {
 // Forks, and returns only in the child. The caller's process exits when the child has called
 // dev_name_publish, or with its exit code. Call it before this process has threads.
 err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_t *why) MUST_USE;
-// Links the name to the folder and keeps that, prints the variables, and leaves the terminal.
-err_t dev_name_publish(dev_name_t *name, const char *folder, why_t *why) MUST_USE;
+// Links the name to the folder, prints the variables, and leaves the terminal.
+err_t dev_name_publish(dev_name_t *name, const char *folder, bool keeps_folder,
+                       why_t *why) MUST_USE;
 void dev_name_done(dev_name_t *name);
 
 // Sets *ret_folder to the kept folder of a cluster, or to NULL if there is none. Waits for the end

@@ -3,6 +3,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/json_writer.h"
+#include <unistd.h>
 
 #define RECORD_FILE "options.json"
 enum { RECORD_MAX_BYTES = 1 << 20, RECORD_MAX_NODES = 1000 };
@@ -13,7 +14,7 @@ err_t dev_record_write(const dev_cluster_t *c, const dev_options_t *o, why_t *wh
     json_addf(&json, "{'containers':%s,'controllers':%s,'masters':%lld,'nodes':%lld,'port':%d",
               json_bool(o->shape.has_containers), json_bool(o->shape.has_controllers),
               (long long)o->shape.masters, (long long)o->shape.nodes, c->port);
-    json_addf(&json, ",'mounts':[");
+    json_addf(&json, ",'host':%d,'mounts':[", c->host);
     for (size_t i = 0; i < o->access.folders_len; i++)
         json_addf(&json, ",'%s'", o->access.folders[i]);
     json_addf(&json, "],'localPorts':[");
@@ -21,6 +22,11 @@ err_t dev_record_write(const dev_cluster_t *c, const dev_options_t *o, why_t *wh
     json_addf(&json, "]}");
     return fs_replace(arena_printf(&arena, "%s/" RECORD_FILE, c->folder), json.at, json.len, 0600,
                       why);
+}
+
+bool dev_record_exists(const char *folder) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" RECORD_FILE, folder);
+    return access(path, F_OK) == 0;
 }
 
 static bool read_flag(const node_t *tree, const char *key, bool *ret_value) {
@@ -57,6 +63,7 @@ err_t dev_record_read(arena_t *arena, const char *folder, dev_record_t *r, why_t
         !read_count(tree, "nodes", &r->shape.nodes) || !read_count(tree, "port", &r->port) ||
         !read_words(tree, "mounts", &r->mounts) || !read_words(tree, "localPorts", &r->local_ports))
         return why_set(why, ERR_MALFORMED, "%s is damaged", path);
+    if (!read_count(tree, "host", &r->host)) r->host = 0;
     return ERR_OK;
 }
 

@@ -23,16 +23,13 @@
 #include <sched.h>
 #include <signal.h>
 #include <sys/signalfd.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #define CACHE_MAX_BYTES (10LL << 30)
 
 enum {
     TEXT_MAX_BYTES = 1 << 20,
-    HOST_ADDRESSES = 254,
     PORTS_POLL_MS = 200,
     ANSWER_MS = 100,  // a machine that orders its own fault answers the user first
     SHARE_EVERY = 10, // polls
@@ -45,9 +42,8 @@ typedef struct {
     arena_t arena;
     site_machines_t machines;
     slirp_t slirp;
-    const char *host_address;
     pid_t ports_pid;
-    int signal_fd, orders_fd, claim_fd;
+    int signal_fd, orders_fd;
 } site_t;
 
 static const char *path_of(site_t *s, const char *name) {
@@ -85,17 +81,6 @@ static const char *shared_folders(site_t *s) {
                         or_empty(bundle_folder()));
 }
 
-// Each site of a computer has an address of its own, so all of them can have the same ports.
-static void claim_host_address(site_t *s) {
-    s->claim_fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    for (int host = 1; host <= HOST_ADDRESSES; host++) {
-        struct sockaddr_un name = {.sun_family = AF_UNIX}; // an abstract one
-        s->host_address = arena_printf(&s->arena, "127.0.0.%d", host);
-        (void)snprintf(name.sun_path + 1, sizeof name.sun_path - 1, "troupe-%s", s->host_address);
-        if (!bind(s->claim_fd, (struct sockaddr *)&name, sizeof name)) return;
-    }
-}
-
 // slirp4netns makes its device at each start.
 static err_t connect_slirp(site_t *s, why_t *why) {
     const slirp_forward_t api = {.host_address = "127.0.0.1",
@@ -110,7 +95,6 @@ static err_t connect_slirp(site_t *s, why_t *why) {
 }
 
 static err_t make_network(site_t *s, why_t *why) {
-    claim_host_address(s);
     err_t err = port_relay_start_on_computer(s->o->folder, s->o->access, why);
     if (!err) err = slirp_prepare(&s->slirp, s->o->folder, why);
     if (!err) err = user_namespace_enter(CLONE_NEWNET, why);
@@ -208,7 +192,7 @@ static err_t boot_all(site_t *s, why_t *why) {
     for (size_t i = 0; i < s->machines.len; i++) close(s->machines.at[i].lock_fd);
     log_set_level(LOG_LEVEL_ERROR);
     port_forwards_t *forwards =
-        port_forwards_new(s->o->folder, s->host_address,
+        port_forwards_new(s->o->folder, s->o->host_address,
                           (host_paths_t){.access = s->o->access, .shared = s->machines.shared});
     for (size_t polls = 1; getppid() == site; polls++) {
         port_forwards_update(forwards);
@@ -285,7 +269,7 @@ static err_t serve(site_t *s, why_t *why) {
 static void end_machines(site_t *s) {
     struct signalfd_siginfo first;
     (void)!read(s->signal_fd, &first, sizeof first);
-    if (s->o->is_kept(s->o->folder)) site_machines_stop_all(&s->machines, s->signal_fd);
+    if (!s->o->is_disposable(s->o->folder)) site_machines_stop_all(&s->machines, s->signal_fd);
     site_machines_cut_all(&s->machines);
 }
 
@@ -318,7 +302,7 @@ err_t site_run(const site_options_t *o, why_t *why) {
     slirp_stop(&s.slirp);
     if (s.ports_pid) share_blobs(o);
     remove_run_files(&s);
-    if (!o->is_kept(o->folder))
+    if (o->is_disposable(o->folder))
         (void)!tree_remove(path_of(&s, SITE_MACHINES), TREE_MOUNTS_STAY, NULL);
     netlink_destroy(&s.machines.netlink);
     arena_done(&s.arena);

@@ -17,12 +17,13 @@ typedef struct {
     const char *program;    // troupe
     const site_access_t *access;
     size_t machines, masters;
-    bool has_run;                        // the folder has the machines of an earlier run
-    bool (*is_kept)(const char *folder); // asked at the end
-    int api_port;                        // on 127.0.0.1
-    int status_fd;                       // gets "ready" (child_status.h)
+    bool has_run;                              // the folder has the machines of an earlier run
+    bool (*is_disposable)(const char *folder); // asked at the end
+    const char *host_address;                  // of the forwarded ports
+    int api_port;                              // on 127.0.0.1
+    int status_fd;                             // gets "ready" (child_status.h)
 } site_options_t;
 
 // Call it in a process without threads that blocks SIGTERM. It returns at that signal, when the
-// machines have ended. Unless the folder is kept, they lose their power and their files.
+// machines have ended. If the folder is disposable, they lose their power and their files.
 err_t site_run(const site_options_t *options, why_t *why) MUST_USE;

@@ -71,8 +71,15 @@ err_t site_access_add_port(site_access_t *self, const char *port, why_t *why) {
 bool site_access_hides(const site_access_t *self, const char *shared, const char *path) {
     CLEANUP(arena_done) arena_t arena = {0};
     path = normal_path(&arena, path);
-    for (size_t i = 0; i < self->folders_len; i++)
-        if (is_within(path, self->folders[i])) return false;
+    CLEANUP(free_charp) char *real = realpath(path, NULL);
+    bool leads_outside = false; // by a link in a mounted folder
+    for (size_t i = 0; i < self->folders_len; i++) {
+        if (!is_within(path, self->folders[i])) continue;
+        CLEANUP(free_charp) char *folder = realpath(self->folders[i], NULL);
+        if (!real || !folder || is_within(real, folder)) return false;
+        leads_outside = true;
+    }
+    if (leads_outside) return site_access_hides(self, shared, real);
     for (char *rest = arena_strdup(&arena, shared), *folder; (folder = strsep(&rest, ":"));)
         if (*folder == '/' && folder[1] && is_within(path, folder)) return false;
     return !is_of_machine(path) && !dev_machine_shows(path);

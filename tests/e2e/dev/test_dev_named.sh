@@ -42,7 +42,15 @@ check_text "a missing store founds nothing" 'master-1 is missing' "$(dev start s
 mv "$CACHE/away" "$CACHE/clusters/sim/master-1"
 folder=$(realpath "$CACHE/clusters/sim"); mv "$folder" "$CACHE/away"
 check_text "nor does a missing folder" 'named-dev-.* is missing' "$(dev --name sim)"
-mv "$CACHE/away" "$folder"
+user ln -s away "$folder"
+check_text "a folder that was moved is listed" '^sim +simulated .* stopped' "$(dev list)"
+dev --name sim > /dev/null
+check "and keeps its objects" ctl get deployment web
+dev stop sim
+rm "$folder"; mv "$CACHE/away" "$folder"
+mv "$CACHE/clusters/sim/options.json" "$CACHE/away"
+check_text "a folder of an earlier release is left to delete" 'earlier release; `troupe dev delete sim`' "$(dev --name sim)"
+mv "$CACHE/away" "$CACHE/clusters/sim/options.json"
 : > "$CACHE/clusters/sim/options.json"
 check_text "a damaged record is named" 'options.json is damaged' "$(dev --name sim)"
 check "and deletes nothing" test -d "$CACHE/clusters/sim/master-1"
@@ -66,7 +74,7 @@ ctl apply -f - > /dev/null << END
 {apiVersion: v1, kind: Pod, metadata: {name: p, labels: {app: p}}, spec: {nodeSelector: {kubernetes.io/hostname: node-2}, terminationGracePeriodSeconds: 20,
   volumes: [{name: data, persistentVolumeClaim: {claimName: data}}, {name: src, hostPath: {path: $PWD/src}}, {name: other, hostPath: {path: $PWD/other}}],
   containers: [{name: main, image: "localhost:5001/app:1", ports: [{containerPort: 80, hostPort: 7000}],
-    command: [sh, -c, 'trap "echo stopped > /v/end; exit" TERM; httpd -h /src; sleep 9999 & wait'],
+    command: [sh, -c, 'trap "sleep 2; echo stopped > /v/end; exit" TERM; httpd -h /src; sleep 9999 & wait'],
     volumeMounts: [{name: data, mountPath: /v}, {name: src, mountPath: /src}, {name: other, mountPath: /other}]}]}}
 ---
 {apiVersion: v1, kind: Service, metadata: {name: p}, spec: {type: NodePort, selector: {app: p}, ports: [{port: 80, nodePort: 30080}]}}
@@ -77,6 +85,10 @@ soon "a node pulls from the computer's loopback, and its pod has the folder" sho
 ctl exec p -- sh -c 'echo kept > /v/file; echo written > /src/back'
 check_same "the pod's file is the user's" 65534 "$(stat -c %u src/back)"
 soon "another folder of the computer gets an event" shows "HostPathNotMounted.*$PWD/other" ctl get events
+user ln -s ../other src/link
+ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: link}, spec: {volumes: [{name: v, hostPath: {path: $PWD/src/link}}], containers: [{name: c, image: busybox}]}}"
+soon "so does a link that leads out of a mounted one" shows "HostPathNotMounted.*$PWD/src/link" ctl get events
+ctl delete pod link --now > /dev/null
 check "the pod reaches a chosen port by the fixed name" shows served ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5002/file
 check "and no other one" shows refused ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5003/file
 soon "a host port is forwarded" fetch 7000
@@ -109,10 +121,15 @@ soon "the ports return after slirp4netns was killed" fetch 30080
 
 # ---- stop and start -----------------------------------------------------------------------------------------------
 kill "${JOBS[0]}"
-check "it stops" dev stop shop
+ctl exec p -- rm -f /v/end
+await 30 ctl chaos pause pods/default/p --for=1h
+dev stop shop > /dev/null &
+await 30 test -e "$CACHE/clusters/shop/stopping"; wait_s 1
+check "a second stop waits for the first" dev stop shop
+wait $! || not_ok "the first stop succeeds"
 check "with all its processes" has_no_process
 check "it starts" dev start shop
-soon "its pod had time to end, and has its claim and its image" shows 'keptstopped' ctl exec p -- sh -c 'cat /v/file /v/end | tr -d "\n"'
+soon "its frozen pod had time to end, and has its claim and its image" shows 'keptstopped' ctl exec p -- sh -c 'cat /v/file /v/end | tr -d "\n"'
 soon "its folder and its ports" fetch 30080
 dev stop shop > /dev/null &
 await 30 test -e "$CACHE/clusters/shop/stopping"
@@ -125,5 +142,10 @@ check_text "a missing folder is named" "$PWD/src: that is no folder" "$(dev star
 mv moved src
 check "it starts after kill -9" dev start shop
 soon "with its claim" shows kept ctl exec p -- cat /v/file
+dev stop shop
+dev --containers --nodes=1 --name first > /dev/null
+check_text "a start says that its address is taken" 'another cluster has 127.0.0.1, .* now on 127.0.0.2' "$(dev start shop)"
+dev delete first; dev stop shop; dev start shop > /dev/null
+soon "a cluster keeps its address" shows '127.0.0.2:30080' at troupe dev ports
 check "delete ends it" dev delete shop
 check_empty "and removes its folder" find "$CACHE" -maxdepth 1 -name '*-dev-*'
