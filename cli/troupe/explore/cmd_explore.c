@@ -127,6 +127,17 @@ static err_t read_scenario(arena_t *arena, explore_flags_t *f, explore_scenario_
     return err;
 }
 
+static void warn_of_shared_files(const explore_flags_t *f) {
+    bool lacks_number = f->check && !strstr(f->check, EXPLORE_JOB_VARIABLE);
+    for (size_t i = 0; i < f->steps.len; i++)
+        lacks_number |= streq(f->steps.at[i].name, "run") &&
+                        !strstr(f->steps.at[i].value, EXPLORE_JOB_VARIABLE);
+    if (lacks_number && f->jobs > 1 && !f->faults.len)
+        (void)fputs("warning: all jobs share the files of --run and --check; if a run writes one, "
+                    "put $" EXPLORE_JOB_VARIABLE " into its name\n",
+                    stderr);
+}
+
 static err_t read_faults(arena_t *arena, const explore_flags_t *f, fault_set_t *ret, why_t *why) {
     if (f->faults.len > FAULT_SET_MAX)
         return why_set(why, ERR_USAGE, "a run has at most %d faults", FAULT_SET_MAX);
@@ -223,12 +234,14 @@ static err_t read_and_explore(int argc, char **argv, size_t *ret_findings, why_t
     err_t err = options_read(&(option_set_t){options, NULL}, 1, argc - 1,
                              (const char *const *)argv + 1, &f, &f.words, &f.program, why);
     if (!err && f.help)
-        return cmd_help("troupe dev explore [OPTIONS] STEPS… -- PROGRAM…",
-                        "Tests an operator or controller against the faults of a real cluster. It "
-                        "runs the steps without\nfaults, and then again with a fault at each write "
-                        "of the program. The program gets KUBECONFIG.\nThe exit code is 2 if a run "
-                        "has another result.",
-                        options);
+        return cmd_help(
+            "troupe dev explore [OPTIONS] STEPS… -- PROGRAM…",
+            "Tests an operator or controller against the faults of a real cluster. It "
+            "runs the steps without\nfaults, and then again with a fault at each write "
+            "of the program. The program gets KUBECONFIG.\nThe exit code is 2 if a run "
+            "has another result.\nAll --jobs share your files. Put $" EXPLORE_JOB_VARIABLE
+            ", the job's number, into the names of those that\nthe program or a step writes.",
+            options);
     explorer_options_t o = {.runs_max = f.runs > RUNS_MAX ? RUNS_MAX : f.runs,
                             .stops_at_first = f.stops_at_first,
                             .junit = f.junit};
@@ -237,6 +250,7 @@ static err_t read_and_explore(int argc, char **argv, size_t *ret_findings, why_t
     if (!err) err = read_faults(&arena, &f, &o.only, why);
     if (!err && f.junit) err = write_unfinished_report(f.junit, why);
     if (err) return err;
+    warn_of_shared_files(&f);
     describe_command(&arena, argc, argv, &o);
     err = explore_jobs_start(&o.jobs, o.only.len ? 1 : (size_t)f.jobs, why);
     if (o.jobs.is_job) be_job(&arena, &f, &o);

@@ -52,6 +52,8 @@ check_text "a conflict that admission prevents does not pass" 'a fault was not r
 check_text "a new process need not wait for the old one's Lease" '^0 findings' "$(user troupe dev explore --setup definition.yaml --quiet 1s --timeout 3s \
     --apply widget.yaml --fault kill:1 -- sh -c 'timeout 100 python3 widgets.py leader; true' 2>&1)"
 
+check_text "jobs that may share a file get a warning" 'warning: .*TROUPE_EXPLORE_JOB' "$(user troupe dev explore --jobs 2 --run false --timeout 100ms -- false 2>&1)"
+
 # ---- operators/machines.py ----------------------------------------------------------------------------------------
 # shellcheck disable=SC2016
 machines() { # BUG OPTION…
