@@ -140,6 +140,7 @@ static void begin(actor_t *me) {
     if (self->is_shutting_down) return;
     log_info(actor_address(me), "the node shuts down: all containers are stopped");
     self->is_shutting_down = self->node_dirty = true;
+    if (!self->args.simulated) kubelet_end_pod_faults(me); // a frozen pod cannot end by itself
     begin_stage(me, STAGE_ORDINARY);
 }
 

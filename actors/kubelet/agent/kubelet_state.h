@@ -362,5 +362,6 @@ void kubelet_on_step(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_step_input(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body);
 void kubelet_list_pod_faults(actor_t *me); // those that began before this start
+void kubelet_end_pod_faults(actor_t *me);
 void kubelet_on_clear_faults(actor_t *me, const message_t *msg, const void *body);
 void kubelet_stream_container_ended(actor_t *me, const Node__ContainerChange *deleted);

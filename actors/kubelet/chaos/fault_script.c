@@ -60,15 +60,22 @@ static fault_commands_t lose_packets(arena_t *arena, const Api__PodFault *fault)
 
 // ---- the other faults ---------------------------------------------------------------------------
 
-// A second pass finds the processes that were started during the first.
-#define SIGNAL_ALL(signal)                                                         \
-    "for p in /proc/[0-9]*; do [ $p/ns/ipc -ef /proc/self/fd/3 ] && kill -" signal \
-    " ${p#/proc/}; "                                                               \
-    "done 2> /dev/null; true"
+#define IS_IN_POD "[ /proc/$p/ns/ipc -ef /proc/self/fd/3 ]"
+#define STOP_ALL                                                                                   \
+    "for p in /proc/[0-9]*; do p=${p#/proc/}; " IS_IN_POD " && kill -STOP $p; done 2> /dev/null; " \
+    "true"
+// su and runuser stop themselves when they find their child stopped. So the youngest processes go
+// first, and further passes follow until one finds none stopped, or a new pause has begun.
+#define CONTINUE_ALL                                                                   \
+    "for pass in $(seq 50); do found=; for p in $(ls /proc | sort -rn); do " IS_IN_POD \
+    " && read -r stat < /proc/$p/stat || continue; [ -d \"$1\" ] && break 2; "         \
+    "case $pass:${stat##*) } in 1:* | $pass:T*) kill -CONT $p; found=1;; esac; "       \
+    "done; [ \"$found\" ] || break; sleep 0.2; done"
 // Each pause has an entry in the pod's folder, and only the last one can remove that folder.
-static const fault_commands_t freeze = {
-    .begin = "mkdir -p \"$1/$$\" && { " SIGNAL_ALL("STOP") "; " SIGNAL_ALL("STOP") "; }",
-    .end = "rmdir \"$1/$$\" \"$1\" && { " SIGNAL_ALL("CONT") "; }"};
+// A second pass finds the processes that were started during the first.
+static const fault_commands_t freeze = {.begin =
+                                            "mkdir -p \"$1/$$\" && { " STOP_ALL "; " STOP_ALL "; }",
+                                        .end = "rmdir \"$1/$$\" \"$1\" && " CONTINUE_ALL};
 
 static fault_commands_t delay_packets(arena_t *arena, const Api__PodFault *fault) {
     return (fault_commands_t){

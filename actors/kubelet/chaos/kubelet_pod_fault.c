@@ -45,6 +45,7 @@ static Actor__FaultRule *rule_of(actor_t *me, const Api__PodExec *order) {
     rule->type = order->fault->action;
     rule->target = arena_printf(arena, EXPERIMENT_PODS "%s/%s", order->namespace_, order->pod);
     rule->to = actor_address(me);
+    rule->both_ways = order->fault->has_peers;
     rule->for_ms = order->fault->for_ms;
     return rule;
 }
@@ -74,13 +75,15 @@ static void register_again(actor_t *me, const char *path) {
     register_rule(me, rule);
 }
 
-void kubelet_list_pod_faults(actor_t *me) {
+static void each_rule_file(actor_t *me, void (*visit)(actor_t *me, const char *path)) {
     DIR *dir = opendir(fifo_folder(me));
     for (const struct dirent *f; dir && (f = readdir(dir));)
         if (has_suffix(f->d_name, FAULT_SCRIPT_RULE))
-            register_again(me, arena_printf(actor_arena(me), "%s/%s", fifo_folder(me), f->d_name));
+            visit(me, arena_printf(actor_arena(me), "%s/%s", fifo_folder(me), f->d_name));
     if (dir) closedir(dir);
 }
+
+void kubelet_list_pod_faults(actor_t *me) { each_rule_file(me, register_again); }
 
 // ---- starting -----------------------------------------------------------------------------------
 
@@ -153,14 +156,16 @@ static void on_task(actor_t *me, stream_t *s, stream_step_t step, const void *bo
         on_fd(me, s, s->link.fd, 0);
 }
 
+// The namespaces are those of the sandbox, so the container need not run.
 static void on_found(actor_t *me, stream_t *s, const Cri__Container *c) {
     why_t why;
     if (fault_script_print(&s->rest, order_of(me, s)->fault, &why))
-        stream_end(me, s, ERR_BAD_REQUEST, why.text);
-    else if (c && c->state == CRI__CONTAINER_STATE__CONTAINER_RUNNING)
-        stream_forward.found(me, s, c);
-    else
-        stream_end(me, s, ERR_BAD_REQUEST, "the pod's first container does not run");
+        return stream_end(me, s, ERR_BAD_REQUEST, why.text);
+    if (!c) return stream_end(me, s, ERR_BAD_REQUEST, "the pod's first container has never run");
+    s->sandbox_id = str_dup(c->pod_sandbox_id);
+    Containerd__GetRequest request = {.base.descriptor = &containerd__get_request__descriptor,
+                                      .container_id = c->pod_sandbox_id};
+    stream_ask(me, s, STEP_TASK, &request.base, KUBELET_LOOK_TIMEOUT_MS);
 }
 
 static void on_failed(actor_t *me, stream_t *s, stream_step_t step, err_t err, const char *why) {
@@ -189,11 +194,19 @@ void stream_begin_fault(stream_t *s, const message_t *order) {
 
 // ---- ending -------------------------------------------------------------------------------------
 
+static void end_fault(const char *path) {
+    CLEANUP(close_fdp) int fifo = open(path, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
+    if (fifo >= 0) (void)!write(fifo, "\n", 1);
+}
+
 void kubelet_on_clear_faults(actor_t *me, const message_t *msg, const void *body) {
     const Actor__ClearFaults *clear = body;
-    for (size_t i = 0; !msg->principal && i < clear->n_names; i++) {
-        CLEANUP(close_fdp)
-        int fifo = open(fifo_of(me, clear->names[i]), O_WRONLY | O_NONBLOCK | O_CLOEXEC);
-        if (fifo >= 0) (void)!write(fifo, "\n", 1);
-    }
+    for (size_t i = 0; !msg->principal && i < clear->n_names; i++)
+        end_fault(fifo_of(me, clear->names[i]));
 }
+
+static void end_listed(actor_t *me, const char *path) {
+    end_fault(arena_strndup(actor_arena(me), path, strlen(path) - strlen(FAULT_SCRIPT_RULE)));
+}
+
+void kubelet_end_pod_faults(actor_t *me) { each_rule_file(me, end_listed); }
