@@ -81,7 +81,8 @@ static void settle(actor_t *me) {
     for (url_result_t r; url_monitor_next(&self->monitor, &r);) {
         const char *error = r.is_available  ? ""
                             : r.is_answered ? "the answer was late"
-                            : r.code        ? arena_printf(arena, "status %d", r.code)
+                            : r.is_whole    ? arena_printf(arena, "status %d", r.code)
+                            : r.code        ? "the answer was not complete"
                                             : "no answer";
         page_feed_note(ui_feed(me), "visit",
                        json_printf(arena, "{'ageMs':%lld,'ms':%lld,'error':'%s'}",

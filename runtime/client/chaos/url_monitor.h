@@ -18,7 +18,8 @@ enum {
 typedef struct {
     int64_t began_ms, ended_ms;
     int code;          // 0: there was no answer
-    bool is_answered;  // in time for the timeout, and with a good code
+    bool is_whole;     // the body has ended, in time for the timeout
+    bool is_answered;  // also with a good code
     bool is_available; // also in time for URL_MONITOR_SLOW_MS
 } url_result_t;
 

@@ -3,6 +3,7 @@
 #include "runtime/base/text.h"
 #include "runtime/format/number.h"
 #include <math.h>
+#include <strings.h>
 
 static err_t read_side(arena_t *arena, char *text, experiment_pods_t *side, why_t *why) {
     char *rest = has_prefix(text, EXPERIMENT_PODS) ? text + strlen(EXPERIMENT_PODS) : NULL;
@@ -29,13 +30,18 @@ err_t experiment_read_pods(arena_t *arena, const char *target, const char *actio
                           : "the actions for pods are kill, pause, partition, drop and delay");
 }
 
+static bool has_scheme(const char *text, const char *scheme) {
+    return !strncasecmp(text, scheme, strlen(scheme));
+}
+
 err_t experiment_read_address(arena_t *arena, const char *text, experiment_address_t *ret,
                               why_t *why) {
+    text = arena_strndup(arena, text, strcspn(text, "#")); // a fragment is not for the server
     const char *scheme_end = strstr(text, "://");
     const char *rest = scheme_end ? scheme_end + strlen("://") : text;
     int64_t port;
-    *ret = (experiment_address_t){.has_tls = has_prefix(text, "https://"), .is_bare = !scheme_end};
-    if ((scheme_end && !ret->has_tls && !has_prefix(text, "http://")) ||
+    *ret = (experiment_address_t){.has_tls = has_scheme(text, "https://"), .is_bare = !scheme_end};
+    if ((scheme_end && !ret->has_tls && !has_scheme(text, "http://")) ||
         url_parse_rest(arena, rest, ret->has_tls ? "443" : "80", &ret->url) ||
         !number_parse(ret->url.port, 1, UINT16_MAX, &port))
         return why_set(why, ERR_BAD_REQUEST, "must be ADDRESS:PORT, or a URL with http or https");
