@@ -37,6 +37,7 @@ enum {
     TAG_WITNESS,
     TAG_STATUS = TAG_WITNESS + WITNESS_TAGS,
     TAG_ACTORS,
+    TAG_FAULTS,
     TAG_CLEAR,
     TAG_STAMP,
     TAG_TICK,   // timer
@@ -44,6 +45,7 @@ enum {
     TICK_MS = 50,
     STATUS_EVERY_MS = 1000,
     LOOK_EVERY_MS = 500,     // at actors and nodes
+    FAULTS_EVERY_MS = 200,   // while a fault should be on
     STEADY_WITHIN_MS = 1500, // an answer this old is still one
     STRIKE_WITHIN_MS = 5000, // its targets may be away just now
     ANNOUNCE_MS = 500,       // at most: the store may be what is struck already
@@ -66,14 +68,14 @@ typedef struct {
     uint64_t watch;
     // what is asked
     blob_t *actors; // packed ActorInfos, owned
-    bool asks_actors, status_asked, asked_clear, is_cleared;
+    bool asks_actors, asks_faults, status_asked, asked_clear, is_cleared;
     uint64_t reads_at_clear; // the witness'
-    int64_t actors_ms, status_ms, looks_ms;
+    int64_t actors_ms, faults_ms, status_ms, looks_ms;
     int64_t steady_ms; // when all was well last, or begun
     int64_t undone_ms; // when the recovery was last seen to lack something
     // Of the last status that was sent:
     run_phase_t status_phase;
-    size_t status_breaks, status_hits;
+    size_t status_breaks, status_hits, status_outcomes;
     size_t announced; // hits of the last that was written
 } chaos_t;
 
@@ -214,21 +216,18 @@ static err_t announce_actors(chaos_t *self, const Experiments__ExperimentFault *
     return ERR_OK;
 }
 
-// A fault of pods ends with the experiment's duration at the latest, also if no actor clears it.
 static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
-                           Actor__FaultRule *rule, why_t *why) {
+                           const Actor__FaultRule *rule, why_t *why) {
     run_t *r = self->run;
     arena_t *arena = actor_arena(self->me);
     const records_t pods = informer_all(self->workloads.pods);
-    const int64_t now_ms = actor_now_ms(self->me), left_ms = r->began_ms + r->schedule.duration_ms - now_ms;
+    const int64_t now_ms = actor_now_ms(self->me);
     pod_strikes_t *all = ARENA_ARRAY(arena, pod_strikes_t, f->n_targets);
     pod_strikes_view_t view = {.rule = rule,
                                .pods = records_objects(arena, pods),
                                .pods_len = pods.len,
                                .draw = (uint64_t)r->spec->spec->seed * STRIKES_MAX + r->next};
     size_t hits = r->hits.len;
-    if (rule->for_ms > FAULT_FOR_MAX_MS) rule->for_ms = FAULT_FOR_MAX_MS;
-    if (rule->for_ms && left_ms < rule->for_ms) rule->for_ms = left_ms < 1 ? 1 : (uint32_t)left_ms;
     for (; view.number < f->n_targets; view.number++) {
         view.target = f->targets[view.number];
         const err_t err = pod_strikes_plan(arena, &view, &all[view.number], why);
@@ -254,7 +253,7 @@ static bool strike(chaos_t *self, const strike_t *s, int64_t late_ms) {
     const Experiments__ExperimentFault *f = r->spec->spec->faults[s->fault];
     Actor__FaultRule rule;
     why_t why = {"cannot be set"};
-    if (strike_rule(actor_arena(self->me), r->spec->metadata->name, f, r->next + 1, &rule) &&
+    if (run_rule(r, actor_arena(self->me), r->next, &rule) &&
         !(has_prefix(f->targets[0], EXPERIMENT_PODS) ? announce_pods(self, f, &rule, &why)
                                                      : announce_actors(self, f, &rule, &why)))
         return true;
@@ -342,8 +341,8 @@ static void cancel_pod_orders(chaos_t *self) {
         const hit_t *hit = &r->hits.at[i];
         if (!hit->stream || !hit->is_open) continue;
         actor_cancel(self->me, hit->stream);
-        const bool is_late = actor_now_ms(self->me) - hit->set_ms >= ASK_MS;
-        run_ended_for_pod(r, i, is_late ? "its node has not begun the fault in time" : NULL);
+        run_ended_for_pod(r, i, HIT_UNKNOWN, "its node has not begun the fault in time",
+                          actor_now_ms(self->me));
     }
 }
 
@@ -434,11 +433,21 @@ static void look_around(chaos_t *self) {
     self->actors_ms = now_ms;
 }
 
+static void ask_faults(chaos_t *self) {
+    const int64_t now_ms = actor_now_ms(self->me);
+    if (self->asks_faults || now_ms - self->faults_ms < FAULTS_EVERY_MS) return;
+    Actor__ListFaults list = {PROTOBUF_C_MESSAGE_INIT(&actor__list_faults__descriptor)};
+    actor_ask(self->me, API_SERVER, &list.base, ASK_MS, tag_of_run(self, TAG_FAULTS));
+    self->asks_faults = true;
+    self->faults_ms = now_ms;
+}
+
 static void write_status(chaos_t *self) {
     int64_t now_ms = actor_now_ms(self->me);
     bool due = now_ms - self->status_ms >= STATUS_EVERY_MS ||
                self->run->phase != self->status_phase || self->run->hits.len != self->status_hits ||
-               run_breaks(self->run) != self->status_breaks;
+               run_breaks(self->run) != self->status_breaks ||
+               self->run->outcomes != self->status_outcomes;
     if (self->status_asked || !due) return;
     arena_t *arena = actor_arena(self->me);
     Experiments__Experiment *x =
@@ -453,6 +462,7 @@ static void write_status(chaos_t *self) {
     self->status_phase = self->run->phase;
     self->status_hits = self->run->hits.len;
     self->status_breaks = run_breaks(self->run);
+    self->status_outcomes = self->run->outcomes;
 }
 
 static void end_run(chaos_t *self) {
@@ -503,7 +513,9 @@ static void advance(chaos_t *self) {
     } else if (r->phase == RUN_FAULTS) {
         strike_due(self, elapsed_ms);
         give_orders(self);
-        bool done = r->next == r->schedule.len && r->given == r->hits.len;
+        const bool is_striking = run_is_striking(r, actor_now_ms(self->me));
+        if (is_striking) ask_faults(self);
+        bool done = r->next == r->schedule.len && r->given == r->hits.len && !is_striking;
         if (elapsed_ms >= r->schedule.duration_ms && done) enter(self, RUN_RECOVER);
     } else {
         recover(self, steady, what);
@@ -513,6 +525,8 @@ static void advance(chaos_t *self) {
 static void on_pod(void *arg, const record_t *was, const record_t *is) {
     chaos_t *self = arg;
     if (is && self->run) ledger_pod(&self->run->ledger, RECORD_AS(Core__Pod, is));
+    if (was && self->run && (!is || RECORD_AS(Core__Pod, is)->metadata->deletiontimestamp))
+        run_pod_deleted(self->run, was->key);
 }
 
 static informer_t *follow(chaos_t *self, const char *group, const char *kind, uint64_t tag) {
@@ -544,6 +558,7 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
     };
     self->actors_ms = self->status_ms = self->looks_ms = 0;
     self->asks_actors = self->status_asked = self->asked_clear = self->is_cleared = false;
+    self->asks_faults = false;
     self->reads_at_clear = 0;
     self->status_phase = RUN_OVER;
     self->workloads.pods = follow(self, "", "Pod", TAG_PODS);
@@ -616,9 +631,15 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
         give_orders(self);
     }
     if (tag_in_run(self, msg) >= TAG_INJECT) // a pod is deleted
-        run_answered(self->run, tag_in_run(self, msg) - TAG_INJECT, NULL);
+        run_ended_for_pod(self->run, tag_in_run(self, msg) - TAG_INJECT, HIT_MADE, NULL,
+                          actor_now_ms(me));
     if (self->run && witness_has(&self->witness, msg->tag))
         witness_on_reply(&self->witness, me, msg->tag, body);
+}
+
+static hit_outcome_t outcome_for_pod(const api_failure_t *failure) {
+    if (failure->err == ERR_NOT_FOUND || failure->err == ERR_CONFLICT) return HIT_NO_TARGET;
+    return failure->is_unknown ? HIT_UNKNOWN : HIT_NOT_MADE;
 }
 
 static void on_failure(actor_t *me, const message_t *msg, const void *body) {
@@ -641,18 +662,18 @@ static void on_failure(actor_t *me, const message_t *msg, const void *body) {
         self->status_hits = self->announced; // once more at the next tick
     }
     if (tag == TAG_ACTORS) self->asks_actors = false;
+    if (tag == TAG_FAULTS) self->asks_faults = false;
     if (tag == TAG_CLEAR) self->asked_clear = false; // each ends by itself, too
     if (witness_has(&self->witness, msg->tag)) {
         const char *what = witness_on_failure(&self->witness, me, msg->tag, failure.err);
         if (what) run_error(r, what, failure.why);
     }
     if (tag < TAG_INJECT) return;
-    const hit_t *hit = &r->hits.at[tag - TAG_INJECT];
-    const bool is_refused = has_prefix(hit->target, EXPERIMENT_PODS) && failure.status &&
-                            !failure.is_unknown && failure.err != ERR_NOT_FOUND &&
-                            failure.err != ERR_CONFLICT && failure.err != ERR_UNAVAILABLE;
-    (lasts_in_pod(hit) || is_refused ? run_ended_for_pod : run_answered)(r, tag - TAG_INJECT,
-                                                                    failure.why);
+    if (has_prefix(r->hits.at[tag - TAG_INJECT].target, EXPERIMENT_PODS))
+        run_ended_for_pod(r, tag - TAG_INJECT, outcome_for_pod(&failure), failure.why,
+                          actor_now_ms(me));
+    else
+        run_answered(r, tag - TAG_INJECT, failure.why);
 }
 
 static void on_watch_events(actor_t *me, const message_t *msg, const void *body) {
@@ -671,7 +692,8 @@ static void on_stream_end(actor_t *me, const message_t *msg, const void *body) {
     const Actor__StreamEnd *end = body;
     const uint64_t tag = tag_in_run(self, msg);
     if (tag >= TAG_INJECT)
-        run_ended_for_pod(self->run, tag - TAG_INJECT, end->err ? or_empty(end->why) : NULL);
+        run_ended_for_pod(self->run, tag - TAG_INJECT, end->err ? HIT_NOT_MADE : HIT_MADE,
+                          end->err ? or_empty(end->why) : NULL, actor_now_ms(me));
     else
         witness_on_end(&self->witness, (err_t)end->err);
 }
@@ -699,6 +721,14 @@ static void on_actors(actor_t *me, const message_t *msg, const void *body) {
     self->actors = blob_ref(msg->body);
 }
 
+static void on_faults(actor_t *me, const message_t *msg, const void *body) {
+    chaos_t *self = actor_state(me);
+    if (!tag_in_run(self, msg)) return;
+    self->asks_faults = false;
+    if (self->run->phase == RUN_FAULTS)
+        run_faults_listed(self->run, body, self->faults_ms, actor_now_ms(me));
+}
+
 static void on_injected(actor_t *me, const message_t *msg, const void *body) {
     chaos_t *self = actor_state(me);
     const Chaos__Injected *done = body;
@@ -706,7 +736,9 @@ static void on_injected(actor_t *me, const message_t *msg, const void *body) {
     if (!tag) return;
     run_answered(self->run, tag - TAG_INJECT, NULL);
     for (size_t i = 0; i < done->n_failed; i++)
-        run_refused(self->run, tag - TAG_INJECT, done->failed[i]->process, done->failed[i]->why);
+        run_refused(self->run, tag - TAG_INJECT, done->failed[i]->process,
+                    (err_t)done->failed[i]->err, done->failed[i]->why);
+    write_status(self); // the fault may be about to reach this machine
 }
 
 static void on_cleared(actor_t *me, const message_t *msg, const void *body) {
@@ -757,6 +789,7 @@ static const handler_t handlers[] = {
     {&api__elect_reply__descriptor, on_elect_reply},
     {&api__current_revision_reply__descriptor, on_current_revision, .from = "apiserver test"},
     {&actor__actor_infos__descriptor, on_actors, .from = "apiserver test"},
+    {&actor__faults__descriptor, on_faults, .from = "apiserver test"},
     {&chaos__injected__descriptor, on_injected, .from = "apiserver test"},
     {&actor__done__descriptor, on_cleared, .from = "apiserver test"},
     {&actor__failure__descriptor, on_failure},

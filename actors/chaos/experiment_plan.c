@@ -48,14 +48,14 @@ void schedule_plan(arena_t *arena, const Experiments__ExperimentSpec *spec, sche
 
 bool strike_rule(arena_t *arena, const char *experiment, const Experiments__ExperimentFault *fault,
                  size_t serial, Actor__FaultRule *ret_rule) {
-    enum { FOR_DEFAULT_MS = 5000, DELAY_DEFAULT_MS = 100, OFFSET_DEFAULT_MS = 60 * 1000 };
+    enum { DELAY_DEFAULT_MS = 100, OFFSET_DEFAULT_MS = 60 * 1000 };
     *ret_rule = (Actor__FaultRule){PROTOBUF_C_MESSAGE_INIT(&actor__fault_rule__descriptor)};
     if (!fault_kind_parse(or_empty(fault->action), &ret_rule->kind)) return false;
     int64_t for_ms = duration_ms(fault->for_), delay_ms = duration_ms(fault->delay);
     int64_t offset_ms = duration_ms(fault->offset);
     bool at_once = !fault_lasts(ret_rule->kind);
     ret_rule->name = arena_printf(arena, "x-%s-%zu", experiment, serial);
-    ret_rule->for_ms = at_once ? 0 : (uint32_t)(for_ms ? for_ms : FOR_DEFAULT_MS);
+    ret_rule->for_ms = at_once ? 0 : (uint32_t)(for_ms ? for_ms : EXPERIMENT_FOR_DEFAULT_MS);
     ret_rule->delay_ms = (uint32_t)(delay_ms ? delay_ms : DELAY_DEFAULT_MS);
     ret_rule->jitter_ms = (uint32_t)duration_ms(fault->jitter);
     ret_rule->skew_ms = offset_ms ? offset_ms : OFFSET_DEFAULT_MS;

@@ -4,7 +4,16 @@
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/message/msg.h"
 
-enum { ERROR_EVERY_MS = 500 }; // for each address; abortAfterErrors counts them
+enum {
+    ERROR_EVERY_MS = 500, // for each address; abortAfterErrors counts them
+    CONFIRM_MS = 4000,    // an order's timeout, and then a list of actors or faults
+};
+
+static const char *const outcome_names[] = {[HIT_UNKNOWN] = "Unknown",
+                                            [HIT_MADE] = "Made",
+                                            [HIT_CUT_SHORT] = "CutShort",
+                                            [HIT_NO_TARGET] = "NoTarget",
+                                            [HIT_NOT_MADE] = "NotMade"};
 
 // An address that cannot be read, from an earlier release, never answers.
 static void read_address(arena_t *arena, const Experiments__ExperimentCheck *check, url_monitor_t *m) {
@@ -61,14 +70,43 @@ void run_destroy(run_t **run) {
     free(r);
 }
 
-#define PROCESS    "process/"
-#define REFUSED_BY "process " // begins the message of a hit
-#define UNMADE     "not made, as far as is known: no chaos actor was there"
+#define PROCESS "process/"
+#define UNMADE  "not made, as far as is known: no chaos actor was there"
 
 // ---- who was hit --------------------------------------------------------------------------------
 
+static const Experiments__ExperimentFault *fault_of(const run_t *r, size_t number) {
+    return r->spec->spec->faults[r->schedule.at[number - 1].fault];
+}
+
+bool run_rule(const run_t *r, arena_t *arena, size_t strike, Actor__FaultRule *ret_rule) {
+    const Experiments__ExperimentFault *f = fault_of(r, strike + 1);
+    int64_t left_ms = r->schedule.duration_ms - r->schedule.at[strike].at_ms;
+    if (!strike_rule(arena, r->spec->metadata->name, f, strike + 1, ret_rule)) return false;
+    if (has_prefix(f->targets[0], EXPERIMENT_PODS) && left_ms > FAULT_FOR_MAX_MS)
+        left_ms = FAULT_FOR_MAX_MS;
+    if (ret_rule->for_ms > left_ms) ret_rule->for_ms = (uint32_t)left_ms;
+    return true;
+}
+
+static bool was_made(const hit_t *hit) {
+    return hit->outcome == HIT_MADE || hit->outcome == HIT_CUT_SHORT;
+}
+
+static void set_outcome(run_t *r, hit_t *hit, hit_outcome_t outcome, const char *message) {
+    free(hit->message);
+    hit->message = message ? str_dup(message) : NULL;
+    hit->outcome = outcome;
+    hit->is_open = false;
+    r->outcomes++;
+}
+
+static void confirm(run_t *r, hit_t *hit) {
+    if (hit->outcome == HIT_UNKNOWN) set_outcome(r, hit, HIT_MADE, NULL);
+}
+
 static hit_t *add_hit(run_t *r, size_t number, const char *target, int64_t at_ms) {
-    const Experiments__ExperimentFault *f = r->spec->spec->faults[r->schedule.at[number - 1].fault];
+    const Experiments__ExperimentFault *f = fault_of(r, number);
     hit_t hit = {.number = number,
                  .name = str_dup(f->name),
                  .action = str_dup(f->action),
@@ -85,6 +123,8 @@ static void hit_rule(hit_t *hit, const Actor__FaultRule *rule) {
     const char *process = has_prefix(hit->target, PROCESS) ? hit->target + strlen(PROCESS) : NULL;
     const bool is_of_pod = has_prefix(hit->target, EXPERIMENT_PODS);
     hit->for_ms = is_of_pod && !fault_lasts(rule->kind) ? (int64_t)POD_STRIKES_GRACE_S * 1000 : rule->for_ms;
+    hit->lasts = fault_lasts(rule->kind);
+    hit->is_of_bus = !is_of_pod && fault_is_of_the_bus(rule->kind);
     hit->is_of_machine = fault_is_of_a_machine(rule->kind);
     hit->has_boot = hit->is_of_machine && rule->kind != ACTOR__FAULT_RULE__KIND__UNPLUG;
     if (is_of_pod ||
@@ -112,6 +152,7 @@ hit_t *run_announce(run_t *r, const Actor__FaultRule *rule, const char *target, 
     hit_t *hit = add_hit(r, r->next + 1, target, now_ms - r->began_ms);
     if (rule) hit_rule(hit, rule);
     hit->is_open = rule;
+    hit->outcome = rule ? HIT_UNKNOWN : HIT_NOT_MADE;
     return hit;
 }
 
@@ -119,6 +160,7 @@ void run_set(run_t *r, hit_t *hit, int64_t now_ms) {
     hit->at_ms = now_ms - r->began_ms;
     hit->set_ms = now_ms;
     hit->end_ms = now_ms + hit->for_ms;
+    hit->confirm_ms = now_ms + CONFIRM_MS;
     hit->is_down = hit->for_ms && (hit->watched || (hit->is_of_machine && hit->node));
 }
 
@@ -126,31 +168,102 @@ void run_drop_announced(run_t *r) {
     while (r->hits.len > r->given) hit_done(&r->hits.at[--r->hits.len]);
 }
 
-// Who is killed may take the answer with it: a death that was heard tells that it was done.
+// An order without an answer may still be confirmed by its effect.
 void run_answered(run_t *r, size_t first, const char *lost) {
-    for (size_t i = first; i < r->hits.len; i++) {
-        hit_t *hit = &r->hits.at[i];
-        if (hit->number != r->hits.at[first].number) return;
-        hit->is_open = false;
-        if (lost && hit->detected_ms < 0 && !hit->message)
-            hit->message = str_printf("the order may be lost: %s", lost);
-    }
+    CLEANUP(free_charp) char *message = lost ? str_printf("the order may be lost: %s", lost) : NULL;
+    for (size_t i = first; i < r->hits.len && r->hits.at[i].number == r->hits.at[first].number; i++)
+        if (r->hits.at[i].outcome == HIT_UNKNOWN)
+            set_outcome(r, &r->hits.at[i], lost ? HIT_UNKNOWN : HIT_MADE, message);
 }
 
-void run_refused(run_t *r, size_t first, const char *process, const char *why) {
+// A process that is away gets the rules of the bus when it returns.
+void run_refused(run_t *r, size_t first, const char *process, err_t err, const char *why) {
+    const bool is_away = err == ERR_UNAVAILABLE || err == ERR_TIMEOUT;
+    CLEANUP(free_charp) char *message = str_printf("process %s: %s", process, why);
     for (size_t i = first; i < r->hits.len; i++) {
         hit_t *hit = &r->hits.at[i];
         bool is_its = hit->number == r->hits.at[first].number &&
-                      (!hit->process || streq(hit->process, process));
-        if (is_its && !hit->message) hit->message = str_printf(REFUSED_BY "%s: %s", process, why);
+                      (hit->process ? streq(hit->process, process) : !is_away);
+        if (is_its && !hit->message)
+            set_outcome(r, hit, is_away ? HIT_NO_TARGET : HIT_NOT_MADE, message);
     }
 }
 
-void run_ended_for_pod(run_t *r, size_t hit, const char *failure) {
-    r->hits.at[hit].is_open = false;
-    if (!failure || r->hits.at[hit].message) return;
-    r->hits.at[hit].message = str_dup(failure);
-    run_fail(r, arena_printf(&r->arena, "%s: %s", r->hits.at[hit].target, failure));
+// A node may take a while to begin a fault, so its time counts from the answer.
+void run_ended_for_pod(run_t *r, size_t index, hit_outcome_t outcome, const char *why,
+                       int64_t now_ms) {
+    hit_t *hit = &r->hits.at[index];
+    if (was_made(hit) || hit->message) return;
+    set_outcome(r, hit, outcome, why);
+    if (outcome != HIT_MADE || !hit->lasts) return;
+    run_set(r, hit, now_ms);
+    hit->recovered_ms = -1;
+}
+
+void run_pod_deleted(run_t *r, const char *key) {
+    for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
+        if (!hit->lasts && has_prefix(hit->target, EXPERIMENT_PODS) &&
+            streq(hit->target + strlen(EXPERIMENT_PODS), key))
+            confirm(r, hit);
+}
+
+// ---- whether they were made, and for how long ---------------------------------------------------
+
+static bool is_listed(const run_t *r, const hit_t *hit, const Actor__Faults *on) {
+    CLEANUP(free_charp) char *id = str_printf("x-%s-%zu/", r->spec->metadata->name, hit->number);
+    for (size_t i = 0; i < on->n_rules; i++) {
+        const Actor__FaultRule *rule = on->rules[i];
+        if (!has_prefix(rule->name, id)) continue;
+        if (hit->is_of_bus || streq(rule->target, hit->target)) return true;
+        if (is_empty(rule->target) && has_prefix(hit->target, PROCESS) &&
+            streq(rule->process, hit->target + strlen(PROCESS)))
+            return true;
+    }
+    return false;
+}
+
+// A list may lack a rule for a moment, as while its process restarts. So one list proves no end,
+// and a later one can revoke it.
+void run_faults_listed(run_t *r, const Actor__Faults *on, int64_t asked_ms, int64_t now_ms) {
+    for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++) {
+        const int64_t due_ms = hit->set_ms + hit->for_ms;
+        if (!hit->lasts || asked_ms < hit->set_ms || now_ms >= due_ms) continue;
+        if (is_listed(r, hit, on)) {
+            confirm(r, hit);
+            hit->unlisted_ms = 0;
+            if (hit->outcome != HIT_CUT_SHORT) continue;
+            set_outcome(r, hit, HIT_MADE, NULL);
+            hit->end_ms = due_ms;
+            hit->recovered_ms = -1;
+        } else if (hit->outcome == HIT_MADE && !hit->unlisted_ms) {
+            hit->unlisted_ms = now_ms;
+        } else if (hit->outcome == HIT_MADE) {
+            set_outcome(r, hit, HIT_CUT_SHORT, NULL);
+            hit->end_ms = hit->unlisted_ms;
+        }
+    }
+}
+
+// A strike may take its answer with it, and this actor too. A new start of its target confirms it,
+// unless a later strike explains that start.
+static void confirm_by_start(run_t *r, hit_t *hit, const Actor__ActorInfo *a) {
+    const int64_t start_ms = a->started_wall_ms - r->started_wall_ms;
+    const bool is_target = hit->has_boot ? hit->node && streq(a->role, "kubelet") &&
+                                               streq(strchr(a->address, '/') + 1, hit->node)
+                                         : !hit->lasts && hit->watched && streq(a->address, hit->watched);
+    if (!is_target || !a->started_wall_ms || start_ms < hit->at_ms) return;
+    for (const hit_t *later = hit + 1; later < r->hits.at + r->given; later++)
+        if (streq(later->target, hit->target) && later->at_ms <= start_ms) return;
+    confirm(r, hit);
+    if (!hit->lasts && hit->recovered_ms < 0) hit->recovered_ms = start_ms - hit->at_ms + 1;
+}
+
+bool run_is_striking(const run_t *r, int64_t now_ms) {
+    for (const hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
+        if (hit->outcome == HIT_UNKNOWN ? now_ms < hit->confirm_ms
+                                        : was_made(hit) && hit->lasts && now_ms < hit->set_ms + hit->for_ms)
+            return true;
+    return false;
 }
 
 // ---- what is seen of them -----------------------------------------------------------------------
@@ -177,6 +290,7 @@ void run_heard(run_t *r, const char *address, bool is_there, int64_t now_ms) {
         if (hit->message) continue;                     // the death is another's
         if (is_there && now_ms < hit->end_ms) continue; // it is about to be paused
         if (!is_there) miss(hit, now_ms);
+        if (!is_there) confirm(r, hit);
         if (is_there && hit->is_down && !hit->for_ms)
             hit->recovered_ms = since_ms(hit->set_ms, now_ms);
         hit->is_down = !is_there;
@@ -191,6 +305,9 @@ static bool is_after(const Actor__ActorInfo *a, const char *leader, uint64_t epo
 }
 
 void run_listed(run_t *r, const Actor__ActorInfos *actors, int64_t asked_ms, int64_t now_ms) {
+    for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
+        for (size_t i = 0; hit->outcome == HIT_UNKNOWN && i < actors->n_actors; i++)
+            confirm_by_start(r, hit, actors->actors[i]);
     for (hit_t *hit = NULL; (hit = next_out(r, hit));)
         for (size_t i = 0; hit->for_ms && i < actors->n_actors; i++) {
             const Actor__ActorInfo *a = actors->actors[i];
@@ -236,24 +353,30 @@ static void resume_finding(run_t *r, const Experiments__ExperimentInvariant *was
     if (!was->holds) finding_break(f, "%s", or_empty(was->message));
 }
 
-static void resume_hit(run_t *r, const Experiments__ExperimentStrike *was) {
+// Earlier releases wrote no outcome, and a message for each strike that had a problem.
+static hit_outcome_t read_outcome(const Experiments__ExperimentStrike *was) {
+    for (hit_outcome_t i = 0; i < LENGTH_OF(outcome_names); i++)
+        if (streq(or_empty(was->outcome), outcome_names[i])) return i;
+    return is_empty(was->message) ? HIT_MADE : HIT_UNKNOWN;
+}
+
+static void resume_hit(run_t *r, const Experiments__ExperimentStrike *was, int64_t now_ms) {
     size_t number = (size_t)was->number;
     if (!number || number > r->schedule.len) return; // of a program that did not count them
     hit_t *hit = add_hit(r, number, or_empty(was->target), was->atmillis);
+    hit->outcome = read_outcome(was);
+    hit->is_resumed = true;
     hit->is_open = streq(or_empty(was->message), HIT_OPEN);
-    if (!hit->is_open && !is_empty(was->message)) hit->message = str_dup(was->message);
+    if (!hit->is_open && !was_made(hit)) hit->message = str_dup(or_empty(was->message));
     if (was->has_detectedmillis) hit->detected_ms = was->detectedmillis;
     if (was->has_recoveredmillis) hit->recovered_ms = was->recoveredmillis;
-    if (!hit->message && hit->recovered_ms < 0 && has_prefix(hit->target, EXPERIMENT_PODS))
-        hit->message = str_dup("its owner was not followed: the chaos actor has restarted");
     Actor__FaultRule rule;
-    const strike_t *strike = &r->schedule.at[number - 1];
-    if (!hit->message && strike_rule(&r->arena, r->spec->metadata->name,
-                                     r->spec->spec->faults[strike->fault], number, &rule))
-        hit_rule(hit, &rule);
+    if (run_rule(r, &r->arena, number - 1, &rule)) hit_rule(hit, &rule);
     if (has_prefix(hit->target, "node/") || has_prefix(hit->target, "kubelet/"))
         hit->node = str_dup(strchr(hit->target, '/') + 1);
     run_set(r, hit, r->began_ms + was->atmillis);
+    if (was->has_endmillis) hit->end_ms = r->began_ms + was->endmillis;
+    hit->confirm_ms = now_ms + CONFIRM_MS;
     hit->is_down = (hit->watched || hit->is_down) && hit->recovered_ms < 0; // until it is seen
     if (number > r->next) r->next = number;
 }
@@ -278,12 +401,12 @@ void run_resume(run_t *r, const Experiments__ExperimentStatus *was, int64_t now_
                                                .is_in_gap = one->has_presentgapmillis};
     }
     if (!is_empty(was->message)) run_fail(r, was->message); // else it has none before it is over
-    for (size_t i = 0; i < was->n_faults; i++) resume_hit(r, was->faults[i]);
+    for (size_t i = 0; i < was->n_faults; i++) resume_hit(r, was->faults[i], now_ms);
     for (; r->next < r->schedule.len; r->next++) {
         const strike_t *strike = &r->schedule.at[r->next];
         if (strike->at_ms > now_ms - r->began_ms) break;
         const char *target = r->spec->spec->faults[strike->fault]->targets[0];
-        add_hit(r, r->next + 1, target, strike->at_ms)->message = str_dup(UNMADE);
+        set_outcome(r, add_hit(r, r->next + 1, target, strike->at_ms), HIT_NOT_MADE, UNMADE);
     }
     r->given = r->hits.len;
 }
@@ -356,6 +479,23 @@ static void add_invariants(const run_t *r, arena_t *arena, Experiments__Experime
     add_invariant(CROWD_INVARIANT, &r->crowded, arena, s);
 }
 
+// Returns NULL for a hit that went as the spec says.
+static const char *describe_hit(const run_t *r, const hit_t *hit, arena_t *arena) {
+    const int64_t for_ms = duration_ms(fault_of(r, hit->number)->for_);
+    const int64_t asked_ms = for_ms ? for_ms : EXPERIMENT_FOR_DEFAULT_MS;
+    if (!was_made(hit)) return hit->message ? hit->message : HIT_OPEN;
+    if (hit->outcome == HIT_CUT_SHORT)
+        return arena_printf(arena, "ended after %.1f s of %g s: it was cleared, or lost with its process",
+                            (double)(hit->end_ms - hit->set_ms) / 1000, (double)hit->for_ms / 1000);
+    if (hit->lasts && hit->for_ms < asked_ms)
+        return arena_printf(arena, EXPERIMENT_SHORTENED " from %g s to %g s, %s", (double)asked_ms / 1000,
+                            (double)hit->for_ms / 1000,
+                            hit->for_ms == FAULT_FOR_MAX_MS ? "the limit for pods" : "the rest of the duration");
+    return hit->is_resumed && has_prefix(hit->target, EXPERIMENT_PODS)
+               ? "the chaos actor has restarted, and no longer follows its owner"
+               : NULL;
+}
+
 static void add_hits(const run_t *r, arena_t *arena, Experiments__ExperimentStatus *s) {
     s->faults = ARENA_ARRAY(arena, Experiments__ExperimentStrike *, r->hits.len + 1);
     for (size_t i = 0; i < r->hits.len; i++) {
@@ -370,9 +510,12 @@ static void add_hits(const run_t *r, arena_t *arena, Experiments__ExperimentStat
         one->atmillis = hit->at_ms;
         one->has_detectedmillis = hit->detected_ms >= 0;
         one->detectedmillis = hit->detected_ms;
-        one->has_recoveredmillis = hit->recovered_ms >= 0;
+        one->has_recoveredmillis = was_made(hit) && hit->recovered_ms >= 0;
         one->recoveredmillis = hit->recovered_ms;
-        one->message = hit->is_open && hit->detected_ms < 0 ? HIT_OPEN : hit->message;
+        one->outcome = outcome_names[hit->outcome];
+        one->has_endmillis = was_made(hit);
+        one->endmillis = hit->end_ms - r->began_ms;
+        one->message = describe_hit(r, hit, arena);
         s->faults[s->n_faults++] = one;
     }
 }
@@ -470,13 +613,18 @@ static const char *add_availability(const run_t *r, arena_t *arena, Experiments_
     return missed;
 }
 
-static bool has_made_no_fault(const run_t *r) {
-    for (size_t i = 0; i < r->hits.len; i++) {
-        const char *message = or_empty(r->hits.at[i].message);
-        const bool is_refused = r->hits.at[i].process && has_prefix(message, REFUSED_BY);
-        if (!streq(message, UNMADE) && !is_refused) return false;
-    }
-    return r->spec->spec->n_faults;
+static bool has_made_fault_of(const run_t *r, const hit_t *hit) {
+    for (const hit_t *other = r->hits.at; other < r->hits.at + r->hits.len; other++)
+        if (was_made(other) && fault_of(r, other->number) == fault_of(r, hit->number)) return true;
+    return false;
+}
+
+// Returns why the first such hit forbids the verdict Passed, or NULL.
+static const char *find_failed_hit(const run_t *r, arena_t *arena) {
+    for (const hit_t *hit = r->hits.at; hit < r->hits.at + r->hits.len; hit++)
+        if (hit->outcome != HIT_MADE && !(hit->outcome == HIT_NO_TARGET && has_made_fault_of(r, hit)))
+            return arena_printf(arena, "fault %s: %s: %s", hit->name, hit->target, describe_hit(r, hit, arena));
+    return NULL;
 }
 
 Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {
@@ -490,7 +638,7 @@ Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {
     if (r->phase == RUN_OVER) {
         if (!s->message) s->message = run_broken(r, arena);
         if (!s->message) s->message = missed;
-        if (!s->message && has_made_no_fault(r)) s->message = "none of its faults was made";
+        if (!s->message) s->message = find_failed_hit(r, arena);
         if (!s->message) s->message = ledger_unchecked(&r->ledger, arena);
         s->verdict = s->message ? "Failed" : "Passed";
         s->completiontime = time_new(arena, r->ended_wall_ms);

@@ -15,6 +15,15 @@ enum {
 
 typedef enum { RUN_PREPARE, RUN_FAULTS, RUN_RECOVER, RUN_OVER } run_phase_t;
 
+// A run passes only if each hit is HIT_MADE. So every path that records nothing fails it.
+typedef enum {
+    HIT_UNKNOWN,   // nothing has confirmed it
+    HIT_MADE,      // its order was answered, or its effect was seen
+    HIT_CUT_SHORT, // it was made, and has ended before its time
+    HIT_NO_TARGET, // that was gone when the order came. It passes if its fault has made another hit
+    HIT_NOT_MADE,
+} hit_outcome_t;
+
 // One fault on one component.
 typedef struct {
     size_t number;                // of its strike in the schedule, from 1
@@ -28,6 +37,11 @@ typedef struct {
     int64_t at_ms, for_ms;        // after the start; how long it lasts
     int64_t set_ms, end_ms;       // on the actor's clock
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet
+    hit_outcome_t outcome;
+    int64_t confirm_ms;                // until then the run waits for its outcome
+    int64_t unlisted_ms;               // since when the list of faults lacks it; 0: it does not
+    bool lasts, is_of_bus;             // see faults.h
+    bool is_resumed;                   // a predecessor has made it
     bool is_open;                      // its order is not answered yet
     bool is_down, is_unready;          // its watched address; its node, or its pod's owner
     bool is_of_machine, has_boot;      // stop, power-off or unplug; one of the first two
@@ -63,6 +77,7 @@ typedef struct {
     int64_t began_ms, phase_ms, started_wall_ms;
     size_t next; // strike
     VEC(hit_t) hits;
+    size_t outcomes; // grows with each change of a hit's outcome
     size_t given; // so many of them were sent; the others are announced
     VEC(run_error_t) errors;
     int64_t errors_total;
@@ -76,6 +91,9 @@ void run_destroy(run_t **run);
 // Goes on with what a predecessor wrote down: what was broken stays broken, what was struck is not
 // struck again, and what came due since is said to be unmade. Needs began_ms.
 void run_resume(run_t *r, const Experiments__ExperimentStatus *was, int64_t now_ms);
+// Fills the rule of the strike with this index. It lasts until the end of the duration at most.
+// False: its action is no fault.
+bool run_rule(const run_t *r, arena_t *arena, size_t strike, Actor__FaultRule *ret_rule);
 // Of the strike that is next. `rule`: what is done to the target; NULL: nothing can be.
 hit_t *run_announce(run_t *r, const Actor__FaultRule *rule, const char *target, int64_t now_ms);
 void hit_find_signs(hit_t *hit, const Actor__ActorInfos *actors); // of a lasting one
@@ -84,9 +102,14 @@ void run_drop_announced(run_t *r);
 // The order of the strike that begins with this hit was answered; or it failed, and why.
 void run_answered(run_t *r, size_t first, const char *lost);
 // … but this process has not done its part: those hits were none.
-void run_refused(run_t *r, size_t first, const char *process, const char *why);
-// Records the outcome of the order for one pod. A `failure` fails the run, and may be NULL.
-void run_ended_for_pod(run_t *r, size_t hit, const char *failure);
+void run_refused(run_t *r, size_t first, const char *process, err_t err, const char *why);
+// Records the outcome of the order for one pod. `why` is NULL if it was made.
+void run_ended_for_pod(run_t *r, size_t hit, hit_outcome_t outcome, const char *why, int64_t now_ms);
+void run_pod_deleted(run_t *r, const char *key); // confirms a kill whose answer is lost
+// Takes the faults that are on. They confirm hits, and one that two lists in a row lack has ended.
+void run_faults_listed(run_t *r, const Actor__Faults *on, int64_t asked_ms, int64_t now_ms);
+// Returns true while a hit has not had its time, or may still be confirmed.
+bool run_is_striking(const run_t *r, int64_t now_ms);
 
 // What is seen of those who were hit:
 //

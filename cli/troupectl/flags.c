@@ -172,7 +172,7 @@ const option_t flags_table[] = {
           "wait: create | delete | condition=NAME[=VALUE] | jsonpath={…}[=VALUE]; events: "
           "TYPE/NAME; chaos: a duration (default 10s)"),
     VALUE("probability", 0, probability, "P",
-          "share of the messages (0 to 1); cpu: share of the time"),
+          "share of the messages in each direction (0 to 1); cpu: share of the time"),
     VALUE("delay", 0, delay, "DURATION", "delay of each message or write (default 100ms)"),
     VALUE("jitter", 0, jitter, "DURATION", "random additional delay, at most this"),
     VALUE("offset", 0, offset, "DURATION", "added to the clock; may be negative (default 1m)"),

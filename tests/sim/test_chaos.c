@@ -180,7 +180,7 @@ Test(chaos, a_successor_forgets_neither_a_broken_promise_nor_a_strike)
                      arena_printf(&t.rig->arena, "WatchInOrderOnce: %s", broken));
     cr_expect_str_eq(field(&t, "status.faults[0].target"), "apiserver/m1");
     cr_expect_str_eq(field(&t, "status.faults[1].target"), "chaos/m1");
-    cr_expect_str_eq(field(&t, "status.faults[1].message"), "its outcome is unknown");
+    cr_expect_str_eq(field(&t, "status.faults[1].outcome"), "Made");
     cr_expect_gt(strtol(field(&t, "status.faults[1].recoveredMillis"), NULL, 10), 0);
     cr_expect_str_eq(field(&t, "status.faults[2].target"), "scheduler/m1");
     cr_expect_str_eq(field(&t, "status.faults[3].target"), "");
@@ -205,6 +205,33 @@ Test(chaos, a_strike_waits_to_be_written_down_but_not_for_a_store_that_is_away)
     rig_run(t.rig, 15 * 1000);
     long at_ms = strtol(field(&t, "status.faults[0].atMillis"), NULL, 10);
     cr_expect(at_ms >= 1500 && at_ms < 1700, "%ld", at_ms);
+    close_theatre(&t);
+    ASSERT_NO_LEAKS();
+}
+
+Test(chaos, a_fault_that_is_cleared_fails_the_experiment)
+{
+    theatre_t t;
+    open_theatre(&t, 3);
+    cr_assert_str_eq(rig_create(t.rig, EXPERIMENT("{name: a, action: skew, targets: [process/node-1], "
+                                                  "offset: 1ms, for: 7s}")),
+                     "CREATED");
+    while (!streq(field(&t, "status.faults[0].outcome"), "Made")) rig_run(t.rig, 20);
+    faults_clear(t.faults, NULL, NULL, NULL);
+    rig_run(t.rig, 15 * 1000);
+    cr_expect_str_eq(field(&t, "status.verdict"), "Failed");
+    cr_expect_str_eq(field(&t, "status.faults[0].outcome"), "CutShort");
+    cr_expect_lt(strtol(field(&t, "status.faults[0].endMillis"), NULL, 10), 1000);
+    close_theatre(&t);
+    ASSERT_NO_LEAKS();
+}
+
+Test(chaos, a_strike_at_the_chaos_actor_is_confirmed_by_its_successor)
+{
+    theatre_t t;
+    open_theatre(&t, 3);
+    run(&t, EXPERIMENT("{name: a, action: kill, targets: [chaos], at: 1s}"));
+    cr_expect_str_eq(field(&t, "status.verdict"), "Passed", "%s", field(&t, "status.message"));
     close_theatre(&t);
     ASSERT_NO_LEAKS();
 }

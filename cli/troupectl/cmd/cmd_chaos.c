@@ -338,6 +338,18 @@ static bool is_meant(const words_t *targets, const Actor__FaultRule *pause) {
     return false;
 }
 
+// A cut between pods has rules "ID/TARGET.POD" on both sides, and each side alone would uphold it.
+static bool is_in_meant_cut(const words_t *targets, const Actor__Faults *on,
+                            const Actor__FaultRule *r) {
+    const char *dot = strrchr(r->name, '.');
+    if (r->kind != ACTOR__FAULT_RULE__KIND__POD || !r->both_ways || !dot) return false;
+    for (size_t i = 0; i < on->n_rules; i++)
+        if (!strncmp(on->rules[i]->name, r->name, (size_t)(dot + 1 - r->name)) &&
+            is_meant(targets, on->rules[i]))
+            return true;
+    return false;
+}
+
 static int resume(ctl_t *ctl) {
     void *answer;
     failure_t failure;
@@ -353,7 +365,7 @@ static int resume(ctl_t *ctl) {
         const Actor__FaultRule *r = faults->rules[i];
         if ((r->kind == ACTOR__FAULT_RULE__KIND__PAUSE || fault_is_of_a_machine(r->kind) ||
              r->kind == ACTOR__FAULT_RULE__KIND__POD) &&
-            is_meant(&ctl->words, r))
+            (is_meant(&ctl->words, r) || is_in_meant_cut(&ctl->words, faults, r)))
             names[len++] = r->name;
     }
     if (!len) return has_started ? 0 : refuse("nothing of that name is paused: see chaos list");
@@ -387,6 +399,12 @@ static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
     printf("\n");
     if (!s) return;
     if (!is_empty(s->message)) printf("  %s\n", s->message);
+    for (size_t i = 0; i < s->n_faults; i++) {
+        const Experiments__ExperimentStrike *f = s->faults[i];
+        if (has_prefix(or_empty(f->message), EXPERIMENT_SHORTENED) &&
+            (!i || f->number != s->faults[i - 1]->number))
+            printf("  warning: fault %s was %s\n", f->name, f->message);
+    }
     printf("\n%-26s %-11s %8s  %s\n", "INVARIANT", "HOLDS", "CHECKED", "MESSAGE");
     for (size_t i = 0; i < s->n_invariants; i++) {
         const Experiments__ExperimentInvariant *one = s->invariants[i];

@@ -229,7 +229,7 @@ ctl patch pod owned --type=merge -p '{metadata: {finalizers: null}}' > /dev/null
 ctl patch statefulset db -p '{spec: {template: {spec: {nodeSelector: {no: where}}}}}' > /dev/null
 check_text "so does a StatefulSet whose pod stays away" '^Failed .*statefulset default/db: 0 of 1' "$(verdict_of '{action: kill, targets: [pods/default/db-0]}')"
 ctl delete statefulset db > /dev/null
-check_text "and a fault that no process makes" '^Failed none of its faults' "$(verdict_of '{action: power-off, targets: [node/master-1]}')"
+check_text "and a fault that no process makes" '^Failed fault power-off: node/master-1: process ' "$(verdict_of '{action: power-off, targets: [node/master-1]}')"
 ctl apply -f - > /dev/null << 'Y'
 {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy, metadata: {name: keep}, spec: {validations: [{expression: 'false'}],
  matchConstraints: {resourceRules: [{apiGroups: [''], apiVersions: [v1], operations: [DELETE], resources: [pods]}]}}}

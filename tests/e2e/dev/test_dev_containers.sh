@@ -134,7 +134,7 @@ check "for more than a moment" is_refused
 soon "until its end" reaches_web
 await 90 ctl wait experiment/cut --for=jsonpath='{.status.phase}'=Completed --timeout=5s
 check_text "but no pod in the node's network" 'Completed, Failed.*pods/default/host.*no network of its own' "$(ctl chaos report cut 2>&1 | tr '\n' ' ')"
-check_text "the other faults were set" '^2$' "$(ctl chaos report cut 2>&1 | grep -cE 'pods/default/(p|web-[^ ]*) .* ms +$')"
+check_text "the other faults were set" '^2$' "$(ctl chaos report cut 2>&1 | grep -cE 'pods/default/(p|web-[^ ]*) .* ms +(shortened from 3600 s to 15 s.*)?$')"
 check "the only master can lose its power" ctl chaos power-off node/node-1 --for=3s
 soon "and does" is_off node-1
 soon "it boots again by itself" reaches_web

@@ -146,8 +146,9 @@ spec:
 Y
 until_true 60 phase_is felled Completed > /dev/null && ok "an experiment outlives the process that runs it" || not_ok "an experiment outlives the process that runs it"
 report=$(ctl chaos report felled)
-check_text "the strike is told once, with what is known of it" "^1 all +crash +process/main .* its outcome is unknown$" \
+check_text "the strike is told once, and its successor confirms it" "^1 all +crash +process/main .* ms +$" \
     "$(awk '/^all +crash/ { n++; line = $0 } END { print n, line }' <<< "$report")"
+check_text "so it passes" 'Completed, Passed' "$report"
 sed 's/^/#   /' <<< "$report"
 ctl delete experiment felled > /dev/null
 

@@ -27,6 +27,10 @@ ctl chaos pause pods/default/app=web --for=100ms > /dev/null; wait_s 1
 check "the end of a second pause leaves the first" is_cut other-0 web
 ctl chaos resume pods/default/app=web > /dev/null
 soon "resume thaws them" reaches other-0 web
+# Like su, this process stops itself after it is continued.
+ctl exec other-0 -- sh -c "sh -c 'trap \"trap - CONT; kill -STOP \$\$; touch /tmp/on; exit\" CONT; sleep 999 & wait' > /dev/null 2>&1 &"
+ctl chaos pause pods/default/other-0 --for=100ms > /dev/null
+soon "a pause leaves no process stopped" ctl exec other-0 -- test -e /tmp/on
 ctl chaos partition pods/default/app=web:pods/default/app=db --for=1h > /dev/null
 check "a cut between two sets holds through a Service" is_cut web-0 db
 check "in both directions" is_cut db-1 web
@@ -34,6 +38,9 @@ check "and for no other pod" reaches other-0 db
 ctl chaos clear > /dev/null
 soon "clear ends it" reaches web-0 db
 check "and its rule" has_no_faults
+ctl chaos partition pods/default/app=web:pods/default/app=db --for=1h > /dev/null
+ctl chaos resume pods/default/app=web > /dev/null
+check "resume of one side ends the whole cut" has_no_faults
 for fault in pause partition; do
     ctl chaos $fault pods/default/app=web --for=4s > /dev/null
     kill_actors w1
@@ -70,6 +77,27 @@ check_text "and availability be demanded" 'Failed .*minAvailability is 99' "$(re
 check_text "time without a measure counts as a gap" 'Failed .*no master has measured .* maxGap is 1s' \
     "$(report unmeasured "steadyState: [{type: HTTP, address: '$url', maxGap: 1s}], faults: [{action: pause, targets: [node/m1], at: 500ms, for: 3s}]")"
 check_text "a verdict without a URL says so" 'Passed \(no URL was measured\)' "$(report blind 'faults: [{action: partition, targets: ["pods/default/app=web:pods/default/app=db"]}]')"
+check_text "a fault that the duration shortens has a warning" 'Passed .*warning: fault long was shortened from 30 s to 1 s' \
+    "$(report long 'faults: [{name: long, action: pause, targets: [pods/default/app=web], at: 4s, for: 30s}]')"
+create cleared 'faults: [{action: pause, targets: [pods/default/app=web]}]' > /dev/null
+await 20 shows 'pause .*pods/default/web-1' ctl chaos list; ctl chaos clear > /dev/null
+check_text "one that is cleared fails it" 'Failed .*ended after [0-9.]+ s of 5 s' "$(report cleared '')"
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: v1, kind: Pod, metadata: {name: half}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: down, image: busybox, command: ["false"]},
+ {name: c, image: busybox, command: [nc, -ll, -p, "80", -e, sh, -c, 'read -r _; printf "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\ncut"; sleep 0.2']}]}}
+Y
+await 30 shows 'HTTP/1.1 200' ctl exec half -c c -- wget -S -O /dev/null http://127.0.0.1/
+check_text "an answer whose body is cut is none" 'Failed .*does not answer' \
+    "$(report half "recoveryTimeout: 2s, steadyState: [{type: HTTP, address: 'HTTP://$(ctl get pod half -o jsonpath='{.status.podIP}')/#top'}]")"
+check "a pod whose first container is down can be hit" ctl chaos partition pods/default/half --for=100ms
+ctl delete pod half > /dev/null
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: down}, webhooks: [{name: down.example.com,
+ admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {namespace: default, name: missing}},
+ rules: [{apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [pods]}]}]}
+Y
+await 20 shows 'webhook' ctl delete pod db-0 --dry-run=server
+check_text "a kill that a webhook fails is no pass" 'Failed .*fault kill: pods/default/db-0: .*webhook' "$(report hook 'faults: [{action: kill, targets: [pods/default/db-0]}]')"
 check_text "a fault after the duration fails it" 'Failed .*fault late would never be made' "$(report late 'faults: [{name: late, action: kill, targets: [scheduler], at: 9s}]')"
 check_text "a name in place of an address is refused" 'put a name into' "$(create named 'steadyState: [{type: HTTP, address: "http://web/"}]')"
 check "the experiments have left no fault" has_no_faults

@@ -19,7 +19,8 @@ function millisOf(text) {
 function spanOf(experiment, strike) {
     const at = strike.atMillis ?? 0;
     const given = experiment.spec.faults?.find(fault => fault.name === strike.name)?.for;
-    const end = at + (['kill', 'crash', 'hang'].includes(strike.action) ? 0 : millisOf(given ?? '10s'));
+    // Earlier releases recorded neither an outcome nor an end.
+    const end = strike.endMillis ?? at + (strike.outcome || ['kill', 'crash', 'hang'].includes(strike.action) ? 0 : millisOf(given ?? '5s'));
     return { at, end, recovered: end + (strike.recoveredMillis ?? 0) };
 }
 
@@ -34,7 +35,7 @@ function timeline(experiment) {
     const ticks = Array.from({ length: Math.ceil((total * 0.96) / step / 1000) }, (_, i) => h('g.tick', {},
         h('line', { x1: share(i * step * 1000), x2: share(i * step * 1000), y1: 0, y2: bottom }),
         h('text.small', { x: share(i * step * 1000), y: bottom + 13 }, `${number(i * step)} s`)));
-    const bars = strikes.map(strike => {
+    const bars = strikes.filter(strike => !strike.outcome || strike.endMillis !== undefined).map(strike => {
         const { at, end, recovered } = spanOf(experiment, strike);
         const y = lanes.indexOf(`${strike.action} ${strike.target}`) * 40 + 20;
         return [h('rect.recovery', { x: share(end), y, width: share(recovered - end), height: 16 }),

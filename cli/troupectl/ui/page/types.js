@@ -45,7 +45,7 @@
  * @typedef {{address: string, requests?: number, failures?: number, longestGapMillis?: number, unmeasuredMillis?: number}} Availability
  *
  * @typedef {{name: string, action: string, target: string, atMillis?: number, detectedMillis?: number,
- *            recoveredMillis?: number, message?: string}} Strike
+ *            endMillis?: number, outcome?: string, recoveredMillis?: number, message?: string}} Strike
  * @typedef {object} ExperimentRow The API object.
  * @property {{name: string, creationTimestamp: string}} metadata
  * @property {{duration?: string, faults?: {name: string, action: string, for?: string}[]}} spec

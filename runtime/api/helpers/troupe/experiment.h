@@ -5,7 +5,12 @@
 #include "troupe/experiments.pb-c.h"
 
 // Begins a target "pods/NAMESPACE/PATTERN" or "pods/NAMESPACE/SELECTOR". "pod/" names actors.
-#define EXPERIMENT_PODS "pods/"
+#define EXPERIMENT_PODS      "pods/"
+
+// Begins the message of a strike whose fault asks for more time than it can have.
+#define EXPERIMENT_SHORTENED "shortened"
+
+enum { EXPERIMENT_FOR_DEFAULT_MS = 5000 }; // of a fault that lasts
 
 typedef struct {
     const char *ns, *pattern;

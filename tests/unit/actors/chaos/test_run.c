@@ -79,17 +79,81 @@ Test(run, what_came_due_while_nobody_was_there_is_said_to_be_unmade)
     ASSERT_NO_LEAKS();
 }
 
-Test(run, it_fails_if_none_of_its_faults_was_made)
+static const char *failure_of(run_t *r, arena_t *arena) {
+    r->phase = RUN_OVER;
+    for (size_t i = 0; i < INVARIANTS_LEN; i++) r->ledger.findings[i].checked = 1;
+    return or_empty(run_status(r, arena)->message);
+}
+
+Test(run, it_fails_if_one_of_its_faults_was_not_made)
 {
-    arena_t arena = {0};
-    run_t *was = begin(&arena), *is = begin(&arena);
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *was = begin(&arena);
+    CLEANUP(run_destroy) run_t *is = begin(&arena);
+    strike(was, ACTOR__FAULT_RULE__KIND__KILL, "scheduler/m1", 0);
+    run_answered(was, 0, NULL);
     run_resume(is, run_status(was, &arena), 100 + 5000);
-    is->phase = RUN_OVER;
-    cr_expect_str_eq(run_status(is, &arena)->message, "none of its faults was made");
-    run_destroy(&was);
-    run_destroy(&is);
-    arena_done(&arena);
-    ASSERT_NO_LEAKS();
+    cr_expect_str_eq(failure_of(is, &arena),
+                     "fault b: kubelet/n1: not made, as far as is known: no chaos actor was there");
+}
+
+Test(run, a_kill_without_an_answer_fails_it_unless_the_pod_is_deleted)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *r = begin(&arena);
+    strike(r, ACTOR__FAULT_RULE__KIND__KILL, "pods/default/web", 0);
+    run_ended_for_pod(r, 0, HIT_UNKNOWN, "failed calling webhook", 1200);
+    run_steady(r, 3000, 3000);
+    cr_expect_str_eq(failure_of(r, &arena), "fault a: pods/default/web: failed calling webhook");
+    cr_expect_not(run_status(r, &arena)->faults[0]->has_recoveredmillis);
+    run_pod_deleted(r, "default/web");
+    cr_expect_str_eq(failure_of(r, &arena), "");
+}
+
+Test(run, a_target_may_be_gone_only_if_its_fault_has_hit_another)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *r = begin(&arena);
+    strike(r, ACTOR__FAULT_RULE__KIND__KILL, "pods/default/a", 0);
+    run_ended_for_pod(r, 0, HIT_NO_TARGET, "not found", 1200);
+    cr_expect_str_eq(failure_of(r, &arena), "fault a: pods/default/a: not found");
+    r->next--;
+    strike(r, ACTOR__FAULT_RULE__KIND__KILL, "pods/default/b", 0);
+    run_ended_for_pod(r, 1, HIT_MADE, NULL, 1200);
+    cr_expect_str_eq(failure_of(r, &arena), "");
+}
+
+Test(run, a_fault_has_ended_when_two_lists_lack_it_unless_a_later_one_has_it)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *r = begin(&arena);
+    Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT;
+    Actor__Faults none = ACTOR__FAULTS__INIT, on = none;
+    rule.name = "x-x-2/1", rule.target = "kubelet/n1";
+    on.rules = (Actor__FaultRule *[]){&rule}, on.n_rules = 1;
+    r->next = 1;
+    strike(r, ACTOR__FAULT_RULE__KIND__PAUSE, "kubelet/n1", 9000);
+    run_answered(r, 0, NULL);
+    run_faults_listed(r, &none, 3000, 3100);
+    cr_expect_str_eq(failure_of(r, &arena), "");
+    run_faults_listed(r, &none, 3200, 3300);
+    cr_expect(has_prefix(failure_of(r, &arena), "fault b: kubelet/n1: ended after 1.0 s of 9 s"));
+    cr_expect_eq(run_status(r, &arena)->faults[0]->endmillis, 3000);
+    run_faults_listed(r, &on, 3400, 3500);
+    cr_expect_str_eq(failure_of(r, &arena), "");
+    cr_expect_eq(run_status(r, &arena)->faults[0]->endmillis, 11000);
+}
+
+Test(run, a_successor_sees_the_recovery_of_a_pod)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *was = begin(&arena);
+    CLEANUP(run_destroy) run_t *is = begin(&arena);
+    strike(was, ACTOR__FAULT_RULE__KIND__KILL, "pods/default/web", 0);
+    run_ended_for_pod(was, 0, HIT_MADE, NULL, 1200);
+    run_resume(is, run_status(was, &arena), 1500);
+    run_steady(is, 2500, 2500);
+    cr_expect(run_status(is, &arena)->faults[0]->has_recoveredmillis);
 }
 
 Test(run, who_was_dead_already_when_the_order_came_is_not_waited_for)
@@ -103,7 +167,7 @@ Test(run, who_was_dead_already_when_the_order_came_is_not_waited_for)
     for (size_t i = 0; i < 2; i++) run_set(r, &r->hits.at[i], 1100);
     r->given = 2;
     run_answered(r, 0, NULL);
-    run_refused(r, 0, "m2", "not reachable");
+    run_refused(r, 0, "m2", ERR_UNAVAILABLE, "not reachable");
     const char *who;
     cr_expect_not(run_has_healed(r, &who));
     cr_expect_str_eq(who, "scheduler/m1");

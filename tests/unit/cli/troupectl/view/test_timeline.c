@@ -56,6 +56,17 @@ Test(timeline, shows_faults_and_recoveries_in_their_place)
         "                      ▓ fault  ░ recovering  ! not recovered\n");
 }
 
+Test(timeline, draws_the_recorded_end_and_no_fault_that_was_not_made)
+{
+    Experiments__ExperimentStrike strikes[] = {strike("slow", "delay", 5000, 1000),
+                                               strike("slow", "delay", 20000, -1)};
+    strikes[0].outcome = "CutShort", strikes[0].has_endmillis = true, strikes[0].endmillis = 6000;
+    strikes[1].outcome = "NotMade";
+    CLEANUP(free_charp) char *text = timeline_of(strikes, LENGTH_OF(strikes));
+    cr_expect(strstr(text, "|     ▓▓░            ?                                       |"), "%s",
+              text);
+}
+
 Test(timeline, is_empty_without_faults)
 {
     char *text = timeline_of(NULL, 0);
