@@ -17,7 +17,6 @@ static void finish(url_monitor_t *self, actor_t *me, url_request_t *r) {
     url_result_t *result = &r->result;
     result->ended_ms = actor_now_ms(me);
     result->code = r->http.reply.early_code;
-    result->is_whole = r->http.reply.state == HTTP_REPLY_DONE;
     result->is_answered =
         result->is_whole &&
         result->code < (self->address.is_bare ? CODE_SERVER_ERROR : CODE_CLIENT_ERROR);
@@ -66,8 +65,9 @@ void url_monitor_on_fd(url_monitor_t *self, actor_t *me, int fd) {
         url_request_t *r = request_at(self, i);
         if (r->fd != fd) continue;
         CLEANUP(text_done) text_t body = TEXT_HEAP;
-        if (http_client_on_socket(&r->http, fd, &body, NULL) ||
-            r->http.reply.state == HTTP_REPLY_DONE)
+        const err_t err = http_client_on_socket(&r->http, fd, &body, NULL);
+        r->result.is_whole = !err && r->http.reply.state == HTTP_REPLY_DONE;
+        if (err || r->result.is_whole)
             finish(self, me, r);
         else
             actor_watch_fd(me, fd, http_client_events(&r->http));

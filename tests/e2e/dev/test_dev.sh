@@ -236,6 +236,6 @@ ctl apply -f - > /dev/null << 'Y'
 ---
 {apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicyBinding, metadata: {name: keep}, spec: {policyName: keep, validationActions: [Deny]}}
 Y
-check_text "and a kill that is refused" '^Failed pods/default/victim-.*denied' "$(verdict_of '{action: kill, targets: [pods/default/victim-*]}')"
+check_text "and a kill that is refused" '^Failed fault kill: pods/default/victim-.*denied' "$(verdict_of '{action: kill, targets: [pods/default/victim-*]}')"
 signal INT a; exit_code a > /dev/null
 check_empty "nothing is left" leftovers

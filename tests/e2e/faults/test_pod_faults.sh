@@ -84,11 +84,14 @@ await 20 shows 'pause .*pods/default/web-1' ctl chaos list; ctl chaos clear > /d
 check_text "one that is cleared fails it" 'Failed .*ended after [0-9.]+ s of 5 s' "$(report cleared '')"
 ctl apply -f - > /dev/null << 'Y'
 {apiVersion: v1, kind: Pod, metadata: {name: half}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: down, image: busybox, command: ["false"]},
- {name: c, image: busybox, command: [nc, -ll, -p, "80", -e, sh, -c, 'read -r _; printf "HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\ncut"; sleep 0.2']}]}}
+ {name: c, image: busybox, command: [nc, -ll, -p, "80", -e, sh, -c, 'read -r _ path _; while read -r line && [ ${#line} -gt 1 ]; do :; done;
+   printf "HTTP/1.1 200 OK\r\nContent-Length: %s\r\n\r\nabc" "${path#/}"']}]}}
 Y
-await 30 shows 'HTTP/1.1 200' ctl exec half -c c -- wget -S -O /dev/null http://127.0.0.1/
+await 30 shows '^abc$' ctl exec half -c c -- wget -qO- http://127.0.0.1/3
+half=$(ctl get pod half -o jsonpath='{.status.podIP}')
+check_text "a URL may have capitals and a fragment" 'Passed' "$(report whole "steadyState: [{type: HTTP, address: 'HTTP://$half/3#top'}]")"
 check_text "an answer whose body is cut is none" 'Failed .*does not answer' \
-    "$(report half "recoveryTimeout: 2s, steadyState: [{type: HTTP, address: 'HTTP://$(ctl get pod half -o jsonpath='{.status.podIP}')/#top'}]")"
+    "$(report half "recoveryTimeout: 2s, steadyState: [{type: HTTP, address: 'http://$half/9'}]")"
 check "a pod whose first container is down can be hit" ctl chaos partition pods/default/half --for=100ms
 ctl delete pod half > /dev/null
 ctl apply -f - > /dev/null << 'Y'
