@@ -47,7 +47,11 @@ check_text "a folder that was moved is listed" '^sim +simulated .* stopped' "$(d
 dev --name sim > /dev/null
 check "and keeps its objects" ctl get deployment web
 dev stop sim
-rm "$folder"; mv "$CACHE/away" "$folder"
+rm "$CACHE/clusters/sim"; mv "$CACHE/away" "$CACHE/clusters/sim"
+dev --name sim > /dev/null
+check "so does one in place of its link, as after cp -rL" ctl get deployment web
+dev stop sim
+rm "$folder"; mv "$CACHE/clusters/sim" "$folder"; user ln -s "../${folder##*/}" "$CACHE/clusters/sim"
 mv "$CACHE/clusters/sim/options.json" "$CACHE/away"
 check_text "a folder of an earlier release is left to delete" 'earlier release; `troupe dev delete sim`' "$(dev --name sim)"
 mv "$CACHE/away" "$CACHE/clusters/sim/options.json"
