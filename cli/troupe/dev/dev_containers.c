@@ -12,7 +12,7 @@ enum { CALL_MS = 30 * 1000, HOST_MAX = 254 };
 
 static bool claim_host(dev_cluster_t *c, int64_t host) {
     struct sockaddr_un name = {.sun_family = AF_UNIX}; // an abstract one
-    if (host < 1 || host > HOST_MAX) return false;
+    if (c->host_fd < 0 || host < 1 || host > HOST_MAX) return false;
     c->host = (int)host;
     (void)snprintf(name.sun_path + 1, sizeof name.sun_path - 1, "troupe-127.0.0.%d", c->host);
     return !bind(c->host_fd, (struct sockaddr *)&name, sizeof name);
@@ -20,6 +20,7 @@ static bool claim_host(dev_cluster_t *c, int64_t host) {
 
 // Each cluster of a computer has an address of its own, so all of them can have the same ports.
 static void choose_host(dev_cluster_t *c, int64_t former) {
+    c->host = 1;
     c->host_fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (claim_host(c, former)) return;
     for (int host = 1; host <= HOST_MAX && !claim_host(c, host); host++) continue;
