@@ -19,6 +19,7 @@ jobs:
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v4
+      - uses: ./.github/actions/tools
       - run: git config --global --add safe.directory "$PWD"
       - name: The tag is the version of the source
         run: grep -E "^#define TROUPE_VERSION +\"${GITHUB_REF_NAME#v}\"" runtime/base/version.h

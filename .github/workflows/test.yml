@@ -21,6 +21,7 @@ jobs:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
+      - uses: ./.github/actions/tools
       - run: git config --global --add safe.directory "$PWD" && .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4
