@@ -31,6 +31,7 @@ static err_t add_change(change_feed_t *feed, const Store__KeyValue *kv, bool is_
     CLEANUP(arena_done) arena_t scratch = {0};
     const char *key = arena_strndup(&scratch, (const char *)kv->key.data, kv->key.len);
     const kind_t *kind = NULL;
+    if (kv->mod_revision > feed->revision) feed->revision = kv->mod_revision;
     if (!has_prefix(key, KEYS_REGISTRY)) return ERR_OK;
     const err_t err = find_kind(feed, &scratch, bytes_of(kv->key), &kind, why);
     if (err || (kind ? object_facts_ignore(feed->ignores, kind) : !is_deleted)) return err;

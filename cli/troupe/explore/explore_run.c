@@ -42,7 +42,7 @@ typedef struct {
     VEC(const Explore__Lease *) leases; // that the program has written
     size_t step, exits, refusals;
     size_t faults_reached, faults_before; // a bit for each: by now, and before this step
-    int64_t behind_revision;
+    int64_t behind_revision, overwritten_revision;
     int command_code;
     // When these last happened; see rest_view_t.
     int64_t step_at_ms, waited_at_ms, change_at_ms, request_at_ms, fault_at_ms;
@@ -102,6 +102,7 @@ static void note_write(run_state_t *s, const Explore__Write *write) {
                          "%s %s/%s: an update without a resourceVersion has removed another "
                          "client's change",
                          write->resource, write->namespace_, write->name));
+    if (write->has_overwritten) s->overwritten_revision = write->revision;
     if (write->faults) s->change_at_ms = s->request_at_ms;
     if (write->faults & FAULT_BIT(BEHIND)) s->behind_revision = write->revision - 1;
     for (size_t i = 0; i < s->faults->len; i++) {
@@ -241,6 +242,8 @@ static err_t observe(run_state_t *s, why_t *why) {
     bool awaits_kill = false;
     err_t err = read_changes(s, why);
     if (!err) err = send_order(s, (Explore__Order){0}, &awaits_kill, why);
+    // That write ends the run, and the journal may have it before the feed.
+    while (!err && s->feed.revision < s->overwritten_revision) err = read_changes(s, why);
     if (!err && awaits_kill) return start_program(s, 0, why);
     if (!err && s->program.pid && dev_program_has_exited(&s->program))
         return on_exit_of_program(s, why);
