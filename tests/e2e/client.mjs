@@ -114,6 +114,8 @@ if (process.argv[2] === 'follow') {
         const out = new PassThrough();
         let log = '';
         out.on('data', (part) => (log += part));
+        // The library has no handler for the error that its own abort() causes.
+        out.on('pipe', (source) => source.on('error', (error) => assert.equal(error.name, 'AbortError')));
         const end = await new k8s.Log(config).log(namespace, web, 'nginx', out, { follow: true, tailLines: 100 });
         await until('a line', () => log.includes('start worker process'));
         end.abort();
