@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 enum { STAT_MAX_BYTES = 1024, FOLDER_MAX_BYTES = 72, CONFIG_MAX_BYTES = 256 << 20 };
+enum { SOCKET_LINE_MAX_BYTES = 256 };
 
 // ---- processes ----------------------------------------------------------------------------------
 
@@ -57,6 +58,20 @@ haproxy_processes_t haproxy_process_find(const char *folder) {
     }
     if (proc) closedir(proc);
     return found;
+}
+
+// Adds the inodes of the process's sockets as keys.
+static void read_sockets(pid_t pid, imap_t *inodes) {
+    char path[64];
+    snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
+    DIR *fds = opendir(path);
+    for (struct dirent *entry; fds && (entry = readdir(fds));) {
+        char target[64] = "";
+        if (readlinkat(dirfd(fds), entry->d_name, target, sizeof target - 1) > 0 &&
+            has_prefix(target, "socket:["))
+            imap_put(inodes, strtoull(target + strlen("socket:["), NULL, 10), inodes);
+    }
+    if (fds) closedir(fds);
 }
 
 // The start time is read after the descriptor is open, so both are of the same process.
@@ -151,28 +166,47 @@ void haproxy_process_unmark_ports(const char *folder) {
     (void)unlink(mark);
 }
 
-// An HAProxy that has lost its admin socket has the ports until it has handled the signal to stop.
-static bool has_process(const char *folder) {
-    haproxy_processes_t found = haproxy_process_find(folder);
-    const bool has = found.len;
-    vec_done(&found);
-    return has;
+bool haproxy_process_is_port_used(int port) {
+    return try_port("0.0.0.0", (uint16_t)port) == EADDRINUSE ||
+           try_port("::", (uint16_t)port) == EADDRINUSE;
 }
 
-haproxy_port_t haproxy_process_find_port(const char *folder, int port, const char *errors) {
-    if (try_port("0.0.0.0", (uint16_t)port) != EADDRINUSE &&
-        try_port("::", (uint16_t)port) != EADDRINUSE)
-        return HAPROXY_PORT_FREE;
-    char *path CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CONFIG, folder);
-    char *line CLEANUP(free_charp) = str_printf("  bind 0.0.0.0:%d", port);
-    char *refusal CLEANUP(free_charp) = str_printf(":%d]", port);
-    text_t config CLEANUP(text_done) = TEXT_HEAP;
-    (void)fs_read(path, CONFIG_MAX_BYTES, &config, NULL);
-    const char *at = text_str(&config);
-    while ((at = strstr(at, line)) && !strchr(" \n", at[strlen(line)])) at++;
-    return at && !(strstr(errors, "cannot bind") && strstr(errors, refusal)) && has_process(folder)
-               ? HAPROXY_PORT_OWN
-               : HAPROXY_PORT_TAKEN;
+// Maps the inode of each listening socket to its port. The kernel lists these sockets first.
+static void read_listeners(const char *path, imap_t *listeners) {
+    FILE *table = fopen(path, "re");
+    char line[SOCKET_LINE_MAX_BYTES];
+    for (bool is_first = true; table && fgets(line, sizeof line, table); is_first = false) {
+        unsigned port;
+        unsigned long long inode;
+        if (sscanf(line, "%*s %*[^:]:%x %*s 0A %*s %*s %*s %*s %*s %llu", &port, &inode) == 2)
+            imap_put(listeners, inode, (void *)(uintptr_t)port);
+        else if (!is_first)
+            break;
+    }
+    if (table) fclose(table);
+}
+
+imap_t haproxy_process_find_ports(const char *folder) {
+    CLEANUP(imap_done) imap_t listeners = {0}, held = {0};
+    read_listeners("/proc/thread-self/net/tcp", &listeners);
+    read_listeners("/proc/thread-self/net/tcp6", &listeners);
+    haproxy_processes_t all = haproxy_process_find(folder);
+    for (size_t i = 0; i < all.len; i++) read_sockets(all.at[i].pid, &held);
+    vec_done(&all);
+    imap_t own = {0};
+    uint64_t inode;
+    void *port;
+    for (size_t at = 0; imap_next(&listeners, &at, &inode, &port);)
+        if (imap_get(&held, inode)) imap_put(&own, (uintptr_t)port, port);
+    for (size_t at = 0; imap_next(&listeners, &at, &inode, &port);)
+        if (!imap_get(&held, inode)) imap_remove(&own, (uintptr_t)port);
+    return own;
+}
+
+// An HAProxy that has lost its admin socket has the ports until it has handled the signal to stop.
+static bool has_port(const char *folder, uint16_t port) {
+    CLEANUP(imap_done) imap_t own = haproxy_process_find_ports(folder);
+    return imap_get(&own, port);
 }
 
 err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, port_wait_t *wait,
@@ -185,9 +219,7 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
                            "port %d is this machine's %s; change that setting, or run `troupe "
                            "config set ingress=off`",
                            ports[i], setting);
-        if (!taken &&
-            (try_port("0.0.0.0", ports[i]) == EADDRINUSE || try_port("::", ports[i]) == EADDRINUSE))
-            taken = ports[i];
+        if (!taken && haproxy_process_is_port_used(ports[i])) taken = ports[i];
     }
     const port_wait_view_t view = {.now_ms = now_ms,
                                    .is_taken = taken,
@@ -202,7 +234,8 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
                        "another program had port 80 or 443, and has %d minutes to start again; to "
                        "end this wait, run `sudo troupe accept ports`",
                        PORT_WAIT_FREE_MS / 60000);
-    if (action == PORT_WAIT_MARK && !has_process(folder)) haproxy_process_mark_ports(folder, true);
+    if (action == PORT_WAIT_MARK && !has_port(folder, taken))
+        haproxy_process_mark_ports(folder, true);
     return why_set(why, ERR_CONFLICT,
                    "another program listens on port %d; stop it, or run `troupe config set "
                    "ingress=off`",

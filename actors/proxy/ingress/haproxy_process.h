@@ -30,9 +30,10 @@ void haproxy_process_free_ports(const char *folder, const own_ports_t *own);
 // short time ago (port_wait.h).
 err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, port_wait_t *wait,
                                   int64_t now_ms, why_t *why) MUST_USE;
-typedef enum { HAPROXY_PORT_FREE, HAPROXY_PORT_OWN, HAPROXY_PORT_TAKEN } haproxy_port_t;
-// `errors` are those of HAProxy's last start.
-haproxy_port_t haproxy_process_find_port(const char *folder, int port, const char *errors);
+bool haproxy_process_is_port_used(int port); // by any program
+// Returns the ports on which only these processes listen, as the keys of a map. Their sockets
+// decide, because the files may already be those of the next process. *returned*
+imap_t haproxy_process_find_ports(const char *folder);
 bool haproxy_process_are_ports_marked(const char *folder, bool is_web); // port 80 or 443
 void haproxy_process_mark_ports(const char *folder, bool is_web);
 void haproxy_process_unmark_ports(const char *folder);

@@ -379,8 +379,7 @@ static void sync_ports(actor_t *me, ingress_t *self, const ingress_plan_t *plan)
     imap_t closed = {0};
     uint64_t port;
     if (plan->gateways)
-        closed = listener_ports_update(&self->ports, plan, actor_now_ms(me),
-                                       text_str(&self->haproxy.starter.errors));
+        closed = listener_ports_update(&self->ports, plan, actor_now_ms(me));
     else
         listener_ports_done(&self->ports);
     for (size_t at = 0; plan->gateways && imap_next(&closed, &at, &port, NULL);)

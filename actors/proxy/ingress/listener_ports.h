@@ -12,10 +12,8 @@ typedef struct {
     int64_t again_ms;             // the time until the next update; 0: none is needed
 } listener_ports_t;
 
-// Returns a map, in which each port that HAProxy cannot have is a key. `errors` are those of its
-// last start. *returned*
-imap_t listener_ports_update(listener_ports_t *self, const ingress_plan_t *plan, int64_t now_ms,
-                             const char *errors);
+// Returns a map, in which each port that HAProxy cannot have is a key. *returned*
+imap_t listener_ports_update(listener_ports_t *self, const ingress_plan_t *plan, int64_t now_ms);
 // Notes the other ports for the proxy. Returns true if they have changed.
 bool listener_ports_note(const listener_ports_t *self, arena_t *arena, const imap_t *closed);
 // Makes the next update check all ports again, as after a failed start.

@@ -196,6 +196,12 @@ check "which has the other paths" is '^location: https://site/a\?b' fetch -i 'ht
 ctl delete httproute long > /dev/null
 soon "a deleted route is gone" ' 404$' fetch http://long/
 check_same "none of this needed a reload" "$before" "$(haproxy_pid)"
+# During a slow reload, the file is already that of the next process.
+sed -i '/bind 0.0.0.0/d' "$WORK/w1/run/ingress/haproxy.cfg"
+kill_actors w1
+route long "{$(to 8001)}"
+await 15 is '^8001 ' fetch http://long/
+check_same "HAProxy keeps its ports, whatever its file says" "$before" "$(haproxy_pid)"
 
 peer() { from_lan python3 "$here/tests/e2e/network/ingress_peer.py" "$1" "$2" shop "$WORK/stop" > "$WORK/$1.log" 2>&1 & JOBS+=($!); await 15 grep ready "$WORK/$1.log"; }
 peer load "$AT"; peer idle "$AT:8080"
