@@ -77,9 +77,11 @@ end
 
 local function is_named(name, wildcard) return get('named|' .. name) or get('named|' .. wildcard) end
 
--- No listener takes a host of an Ingress. One of HTTPS may lend it a certificate.
+-- Returns true if an Ingress goes before the listener without a certificate for the name
+-- (shared_hosts.h). A client that sends no name may want any Ingress.
 local function is_of_ingress(name, wildcard, mode)
-  return is_named(name, wildcard) and (mode ~= 'https' or get('ingress|' .. wildcard))
+  if name == '' then return mode ~= 'https' and get('named|') end
+  return mode == 'passthrough' and (get('secure|' .. name) or get('secure|' .. wildcard))
 end
 
 -- Returns nil while it needs the name from the TLS handshake.

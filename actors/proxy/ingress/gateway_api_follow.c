@@ -182,6 +182,10 @@ const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
         records_t all = self->informers[k] ? informer_all(self->informers[k]) : (records_t){0};
         view.lists[k] =
             (gateway_api_list_t){.at = records_objects(&self->arena, all), .len = all.len};
+        // Events need the parents, whose change of status brings no new plan.
+        for (size_t i = 0; (k == GATEWAY_API_GATEWAYS || k == GATEWAY_API_SETS) && i < all.len; i++)
+            map_put(&self->used, arena_printf(&self->arena, "%d %s", k, all.at[i]->key),
+                    (void *)record_ref(all.at[i]));
     }
     self->plan = gateway_api_plan(&self->arena, &view);
     return &self->plan;

@@ -6,6 +6,7 @@
 #include "actors/proxy/ingress/haproxy_sync.h"
 #include "actors/proxy/ingress/listener_ports.h"
 #include "actors/proxy/ingress/request_counts.h"
+#include "actors/proxy/ingress/shared_hosts.h"
 #include "actors/proxy/share_events.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -26,6 +27,7 @@ enum {
     TAG_LIST,
     TAG_COUNTS,
     TAG_PORTS,
+    TAG_LOSSES,
     TAG_GATEWAYS,
     TAG_SECRET = TAG_GATEWAYS + GATEWAY_API_FOLLOW_TAGS,
     TAG_EVENTS = TAG_SECRET + CERTIFICATE_FILES_TAGS,
@@ -49,6 +51,7 @@ typedef struct {
     gateway_api_follow_t gateways;
     listener_ports_t ports;
     map_t refused_authorities; // by id
+    map_t reported_losses;     // "UID MESSAGE"
     network_held_t held;
     recorder_t recorder;
     share_events_t shares;
@@ -135,11 +138,12 @@ static void on_timer(actor_t *me, uint64_t tag) {
     if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag) ||
         gateway_api_follow_timer(&self->gateways, me, tag))
         return;
+    if (tag == TAG_LOSSES) map_done(&self->reported_losses);
     if (tag == TAG_COUNTS) // the sync kills an HAProxy that hangs
         self->haproxy.is_due |= !request_counts_on_timer(&self->counts, me);
     else if (tag == TAG_SECRET || certificate_files_on_timer(&self->certificates, me, tag))
         self->is_list_dirty = true;
-    else if (tag == TAG_PORTS || share_events_on_timer(&self->shares, me, tag))
+    else if (tag == TAG_PORTS || tag == TAG_LOSSES || share_events_on_timer(&self->shares, me, tag))
         self->is_dirty = true;
     else if (tag >= TAG_HAPROXY)
         haproxy_sync_on_timer(&self->haproxy, me, tag);
@@ -375,6 +379,26 @@ static void report_port(actor_t *me, ingress_t *self, const ingress_plan_t *plan
     }
 }
 
+static void report_lost_hosts(actor_t *me, ingress_t *self, const ingress_plan_t *plan) {
+    arena_t *arena = actor_arena(me);
+    const shared_hosts_loss_t *loss =
+        plan->gateways ? shared_hosts_divide(arena, plan).losses : NULL;
+    map_t reported = {0};
+    if (loss && !map_len(&self->reported_losses)) actor_timer(me, TAG_LOSSES, REPORT_AGAIN_MS);
+    for (; loss; loss = loss->next) {
+        const gateway_api_object_t *parent = &loss->listener->parent->object;
+        const char *key =
+            arena_printf(arena, "%s %s", or_empty(object_meta_read(parent->message)->uid),
+                         loss->message);
+        map_put(&reported, key, self);
+        if (!map_get(&self->reported_losses, key))
+            recorder_event(&self->recorder, me, &self->gateways.kinds[parent->kind],
+                           parent->message, NULL, EVENT_WARNING, "HostTaken", "%s", loss->message);
+    }
+    map_done(&self->reported_losses);
+    self->reported_losses = reported;
+}
+
 static void sync_ports(actor_t *me, ingress_t *self, const ingress_plan_t *plan) {
     imap_t closed = {0};
     uint64_t port;
@@ -409,6 +433,7 @@ static void sync_haproxy(actor_t *me, ingress_t *self) {
     sync_ports(me, self, &plan);
     haproxy_servers_t servers = find_servers(me, self, &plan);
     certificate_names_apply(arena, &plan, certificate_names, self);
+    report_lost_hosts(me, self, &plan);
     self->host.settings = self->held.settings.ingress;
     self->host.settings.log == INGRESS_LOG_OFF ? access_log_close(&self->log, me)
                                                : access_log_open(&self->log, me);
@@ -562,6 +587,7 @@ static void stop(actor_t *me) {
     listener_ports_done(&self->ports);
     imap_done(&self->host.closed_ports);
     map_done(&self->refused_authorities);
+    map_done(&self->reported_losses);
     informers_done(&self->informers);
     map_done(&self->used_services);
     free(self->folder);

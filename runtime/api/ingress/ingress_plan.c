@@ -349,7 +349,7 @@ static void add_certificate(ingress_planner_t *p, const char *host, const char *
     const char *what =
         *host ? arena_printf(p->arena, "the certificate of %s", host) : "the default certificate";
     if (is_valid_host(p, host) && claim(p, what, NULL, secret_key))
-        vec_push(&p->plan.certificates, ((ingress_certificate_t){host, secret_key}));
+        vec_push(&p->plan.certificates, ((ingress_certificate_t){host, secret_key, p->ingress}));
 }
 
 static void warn_of_share(ingress_planner_t *p, const char *key, const share_limit_t *limit) {

@@ -53,6 +53,7 @@ typedef struct {
 typedef struct {
     const char *host; // "": for clients that ask for no known name
     const char *secret_key;
+    const Networking__Ingress *ingress; // NULL: no `tls` entry names it for this host
 } ingress_certificate_t;
 
 typedef struct {

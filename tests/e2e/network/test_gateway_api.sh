@@ -82,8 +82,19 @@ put TLSRoute thief "parentRefs: [{name: thief}], hostnames: [bare], rules: [{$(t
 await 15 is CN=pod subject https://bare/
 apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: bare}, spec: {
     rules: [{host: bare, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
-soon "an Ingress without a certificate has its host, too" "^8002 .* https:443 200$" fetch https://bare/
-ctl delete ingress/bare gateway/thief tlsroute/thief > /dev/null
+await 15 is '^8002 ' fetch http://bare/
+check "an Ingress that does not ask for TLS leaves the name to a listener" is CN=pod subject https://bare/
+ctl patch ingress bare --type=merge -p '{"spec":{"tls":[{"hosts":["bare"]}]}}' > /dev/null
+soon "one that asks has its host, also without a certificate" "^8002 .* https:443 200$" fetch https://bare/
+soon "and the Gateway gets an event" 'HostTaken .*thief .*Ingress default/bare has TLS for bare' ctl get events
+apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: default}, spec: {tls: [{secretName: ingress}],
+    rules: [{http: {paths: [{pathType: Exact, path: /default, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
+ctl patch ingress bare --type=merge -p '{"spec":{"tls":null}}' > /dev/null
+ctl patch ingress bare --type=json -p '[{"op":"replace","path":"/spec/rules/0/host","value":"shop"}]' > /dev/null
+await 15 is '^8002 ' fetch http://shop/
+await 15 is '^8002 ' fetch http://any/default
+check "the default certificate does not replace that of a listener" is CN=listener subject https://shop/
+ctl delete ingress/bare ingress/default gateway/thief tlsroute/thief > /dev/null
 route exact.wild "{$(to 8001)}"
 apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: wild}, spec: {tls: [{secretName: ingress}],
     rules: [{host: "*.wild", http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
