@@ -53,10 +53,7 @@ static bool read_gateway(gateway_api_planner_t *p, gateway_api_parent_t *gateway
 static bool read_set(gateway_api_planner_t *p, gateway_api_parent_t *set) {
     gateway_api_parent_t *gateway =
         gateway_api_find_parent(p, node_get(set->spec, "parentRef"), set->object.ns);
-    if (!gateway || gateway != gateway->gateway) {
-        vec_push(&p->plan.other_sets, set->object);
-        return false;
-    }
+    if (!gateway || gateway != gateway->gateway) return false;
     set->gateway = gateway;
     set->is_admitted =
         gateway_api_is_allowed(p, gateway->allowed, gateway->object.ns, set->object.ns);
@@ -73,8 +70,10 @@ static void add_parents(gateway_api_planner_t *p, gateway_api_kind_t kind) {
         gateway_api_parent_t *parent = ARENA_NEW(p->arena, gateway_api_parent_t);
         parent->object = all[i];
         parent->spec = gateway_api_spec(p->arena, &all[i]);
-        if (!(kind == GATEWAY_API_GATEWAYS ? read_gateway(p, parent) : read_set(p, parent)))
+        if (!(kind == GATEWAY_API_GATEWAYS ? read_gateway(p, parent) : read_set(p, parent))) {
+            vec_push(&p->plan.others, all[i]);
             continue;
+        }
         if (!gateway_api_first(parent->spec, "listeners") ||
             node_len(node_get(parent->spec, "listeners")) > GATEWAY_API_LISTENERS_MAX)
             gateway_api_fail(p, &parent->refusal, "Invalid", "it must have 1 to %d listeners",

@@ -139,7 +139,7 @@ gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *vi
 void gateway_api_plan_done(gateway_api_plan_t *plan) {
     vec_done(&plan->classes);
     vec_done(&plan->parents);
-    vec_done(&plan->other_sets);
+    vec_done(&plan->others);
     vec_done(&plan->owners);
     vec_done(&plan->listeners);
     vec_done(&plan->routes);

@@ -132,7 +132,7 @@ typedef struct {
 typedef struct gateway_api_plan {
     VEC(gateway_api_result_t) classes;
     VEC(gateway_api_parent_t *) parents;     // Gateways, then ListenerSets; oldest first
-    VEC(gateway_api_object_t) other_sets;    // ListenerSets without a Gateway of Troupe's classes
+    VEC(gateway_api_object_t) others;        // those of the two kinds without a class of Troupe
     VEC(gateway_api_listener_t *) owners;    // all that have won their claim, oldest first
     VEC(gateway_api_listener_t *) listeners; // the accepted ones among these
     VEC(gateway_api_result_t) routes;        // also those of other controllers

@@ -220,17 +220,31 @@ static void note_status(controller_t *c, const gateway_api_object_t *object, con
     note_status_of(c, find_kind(c, object->kind), object->ns, object->name, patch);
 }
 
+// The finalizer must not keep an administrator from deleting the definition of classes.
+static void note_classes(controller_t *c, const gateway_api_view_t *view,
+                         const gateway_api_plan_t *plan, const char *now) {
+    arena_t *arena = controller_arena(c);
+    const record_t *definition =
+        informer_get(controller_informer_of(c, &customresourcedefinition_kind), "",
+                     "gatewayclasses." GATEWAY_API_GROUP);
+    const bool may_hold =
+        view->is_on && definition && !object_meta_read(definition->object)->deletiontimestamp;
+    for (size_t i = 0; i < plan->classes.len; i++) {
+        const gateway_api_result_t *class = &plan->classes.at[i];
+        if (!note(c, find_kind(c, GATEWAY_API_CLASSES), WRITE_PATCH, "", class->object.name,
+                  gateway_api_status_finalizer(arena, plan, &class->object, may_hold)))
+            note_status(c, &class->object, gateway_api_status_of_class(arena, class, now));
+    }
+}
+
 static void note_statuses(controller_t *c, const gateway_api_plan_t *plan, const char *now) {
     CLEANUP(arena_done) arena_t scratch = {0};
-    for (size_t i = 0; i < plan->classes.len; i++)
-        note_status(c, &plan->classes.at[i].object,
-                    gateway_api_status_of_class(&scratch, &plan->classes.at[i], now));
     for (size_t i = 0; i < plan->parents.len; i++)
         note_status(c, &plan->parents.at[i]->object,
                     gateway_api_status_of_parent(&scratch, plan->parents.at[i], now));
-    for (size_t i = 0; i < plan->other_sets.len; i++)
-        note_status(c, &plan->other_sets.at[i],
-                    gateway_api_status_of_other_set(&scratch, &plan->other_sets.at[i], now));
+    for (size_t i = 0; i < plan->others.len; i++)
+        note_status(c, &plan->others.at[i],
+                    gateway_api_status_of_other(&scratch, &plan->others.at[i], now));
     for (size_t i = 0; i < plan->routes.len + plan->policies.len; i++) {
         const gateway_api_result_t *one = i < plan->routes.len
                                               ? &plan->routes.at[i]
@@ -363,6 +377,7 @@ static void sync_all(controller_t *c) {
     char now[TIME_TEXT_MAX];
     rfc3339_print(actor_wall_ms(controller_actor(c)) / 1000, 0, 0, now);
     note_services(c, &view, &plan, now);
+    note_classes(c, &view, &plan, now);
     note_statuses(c, &plan, now);
     forget_unused(self);
     controller_rest(c, CONTROLLER_REST_MS + (int64_t)plan.routes.len / ROUTES_PER_REST_MS);

@@ -1,13 +1,16 @@
 #include "actors/controllers/network/gateway_api_status.h"
+#include "actors/controllers/common/adoption.h"
 #include "runtime/api/check.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/map.h"
+#include "runtime/base/str_list.h"
 #include "runtime/client/load_balancer.h"
 
-#define HASH_KEY "troupe.io/gateway-hash"
-// The status of a ListenerSet has no field for its controller, so a message names it.
-#define SET_MARK "accepted by " GATEWAY_API_CONTROLLER
+#define HASH_KEY  "troupe.io/gateway-hash"
+// The status of a Gateway or a ListenerSet has no field for its controller, so a message names it.
+#define MARK      " by " GATEWAY_API_CONTROLLER
+#define FINALIZER "gateway-exists-finalizer." GATEWAY_API_GROUP
 enum { ADDRESSES_MAX = 16 };
 
 // Sorted, as the specification asks. They need no more than HAProxy 2.6.
@@ -62,9 +65,8 @@ static const node_t *find_named(const node_t *map, const char *list, const char 
 // ---- conditions ---------------------------------------------------------------------------------
 
 // A condition without a fault has its type as its reason.
-static void add_condition(gateway_api_writer_t *w, const char *type, bool is_true,
+static void add_condition(gateway_api_writer_t *w, const char *type, const char *status,
                           gateway_api_fault_t fault) {
-    const char *status = is_true ? "True" : "False";
     const node_t *old = find_named(w->old, "conditions", "type", type);
     const char *since = streq(or_empty(node_get_str(old, "status")), status)
                             ? node_get_str(old, "lastTransitionTime")
@@ -77,7 +79,7 @@ static void add_condition(gateway_api_writer_t *w, const char *type, bool is_tru
 }
 
 static void add_check(gateway_api_writer_t *w, const char *type, gateway_api_fault_t fault) {
-    add_condition(w, type, !fault.reason, fault);
+    add_condition(w, type, fault.reason ? "False" : "True", fault);
 }
 
 static void end_conditions(gateway_api_writer_t *w) {
@@ -116,6 +118,21 @@ const char *gateway_api_status_of_class(arena_t *arena, const gateway_api_result
     return patch_if_changed(&w);
 }
 
+const char *gateway_api_status_finalizer(arena_t *arena, const gateway_api_plan_t *plan,
+                                         const gateway_api_object_t *class, bool may_hold) {
+    const Meta__ObjectMeta *meta = object_meta_read(class->message);
+    bool is_wanted = false;
+    for (size_t i = 0; may_hold && i < plan->parents.len; i++)
+        is_wanted |=
+            streq(or_empty(node_get_str(plan->parents.at[i]->gateway->spec, "gatewayClassName")),
+                  class->name);
+    if (is_wanted == str_list_has(meta->finalizers, meta->n_finalizers, FINALIZER) ||
+        (is_wanted && meta->deletiontimestamp))
+        return NULL;
+    return json_printf(arena, "{'metadata':{'finalizers':%s}}",
+                       finalizers_json(arena, class->message, FINALIZER, is_wanted));
+}
+
 static void add_listener(gateway_api_writer_t *w, const gateway_api_listener_t *l) {
     const node_t *status = w->old;
     bool has_conflict = has_suffix(or_empty(l->refusal.reason), "Conflict");
@@ -136,7 +153,7 @@ static void add_listener(gateway_api_writer_t *w, const gateway_api_listener_t *
     add_check(w, "Accepted", l->refusal);
     add_check(w, "ResolvedRefs", l->unresolved);
     add_check(w, "Programmed", idle);
-    if (has_conflict) add_condition(w, "Conflicted", true, l->refusal);
+    if (has_conflict) add_condition(w, "Conflicted", "True", l->refusal);
     end_conditions(w);
     json_addf(&w->out, "}");
     w->old = status;
@@ -163,12 +180,13 @@ const char *gateway_api_status_of_parent(arena_t *arena, const gateway_api_paren
     for (size_t i = 0; i < parent->listeners_len && !accepted.reason; i++)
         if (parent->listeners[i].refusal.reason)
             accepted = (gateway_api_fault_t){"ListenersNotValid", "some listeners are not valid"};
-    if (is_set && !parent->refusal.reason)
-        accepted.message = accepted.reason ? SET_MARK "; some listeners are not valid" : SET_MARK;
+    accepted.message =
+        arena_printf(arena, "%s" MARK "%s%s", parent->refusal.reason ? "refused" : "accepted",
+                     accepted.reason ? "; " : "", or_empty(accepted.message));
     if (!is_set && parent->refusal.reason) idle.reason = "Invalid";
     if (is_set && !parent->refusal.reason && idle.reason) idle.reason = "Pending";
     json_addf(&w.out, "'conditions':[");
-    add_condition(&w, "Accepted", !parent->refusal.reason, accepted);
+    add_condition(&w, "Accepted", parent->refusal.reason ? "False" : "True", accepted);
     add_check(&w, "Programmed", idle);
     end_conditions(&w);
     json_addf(&w.out, ",'listeners':[");
@@ -178,19 +196,26 @@ const char *gateway_api_status_of_parent(arena_t *arena, const gateway_api_paren
     return patch_if_changed(&w);
 }
 
-const char *gateway_api_status_of_other_set(arena_t *arena, const gateway_api_object_t *set,
-                                            const char *now) {
-    static const gateway_api_fault_t fault = {"ParentNotAccepted",
-                                              "its Gateway does not exist, or has another class"};
-    if (!strstr(or_empty(((const Custom__Object *)set->message)->content), SET_MARK)) return NULL;
-    gateway_api_writer_t w = begin(arena, set, now);
+// A Gateway gets the conditions that its definition gives to a new one.
+const char *gateway_api_status_of_other(arena_t *arena, const gateway_api_object_t *object,
+                                        const char *now) {
+    static const gateway_api_fault_t of_set = {"ParentNotAccepted",
+                                               "its Gateway does not exist, or has another class"},
+                                     of_gateway = {
+                                         "Pending",
+                                         "its class does not exist, or has another controller"};
+    if (!strstr(or_empty(((const Custom__Object *)object->message)->content), MARK)) return NULL;
+    gateway_api_writer_t w = begin(arena, object, now);
     const node_t *accepted = find_named(w.old, "conditions", "type", "Accepted");
-    if (!has_prefix(or_empty(node_get_str(accepted, "message")), SET_MARK)) return NULL;
+    const char *message = or_empty(node_get_str(accepted, "message"));
+    if (!has_prefix(strchrnul(message, ' '), MARK)) return NULL;
+    const bool is_set = object->kind == GATEWAY_API_SETS;
     json_addf(&w.out, "'conditions':[");
-    add_check(&w, "Accepted", fault);
-    add_check(&w, "Programmed", fault);
+    add_condition(&w, "Accepted", is_set ? "False" : "Unknown", is_set ? of_set : of_gateway);
+    add_condition(&w, "Programmed", is_set ? "False" : "Unknown", is_set ? of_set : of_gateway);
     end_conditions(&w);
     json_addf(&w.out, ",'listeners':[]");
+    if (!is_set) json_addf(&w.out, ",'addresses':[],'attachedListenerSets':null");
     return patch_if_changed(&w);
 }
 
@@ -208,7 +233,7 @@ static void add_link(gateway_api_writer_t *w, const gateway_api_result_t *result
     add_check(w, "Accepted", refusal);
     add_check(w, "ResolvedRefs", result->unresolved);
     if (result->partial.reason && !refusal.reason)
-        add_condition(w, "PartiallyInvalid", true, result->partial);
+        add_condition(w, "PartiallyInvalid", "True", result->partial);
     end_conditions(w);
     json_addf(&w->out, "}");
 }

@@ -9,9 +9,12 @@ const char *gateway_api_status_of_class(arena_t *arena, const gateway_api_result
                                         const char *now);
 const char *gateway_api_status_of_parent(arena_t *arena, const gateway_api_parent_t *parent,
                                          const char *now);
-// For a ListenerSet without a Gateway. It takes back only what Troupe has written.
-const char *gateway_api_status_of_other_set(arena_t *arena, const gateway_api_object_t *set,
-                                            const char *now);
+// For an object of `plan.others`. It takes back only what Troupe has written.
+const char *gateway_api_status_of_other(arena_t *arena, const gateway_api_object_t *object,
+                                        const char *now);
+// Returns a patch for the class itself. It has a finalizer while it has Gateways and `may_hold`.
+const char *gateway_api_status_finalizer(arena_t *arena, const gateway_api_plan_t *plan,
+                                         const gateway_api_object_t *class, bool may_hold);
 // For routes and policies.
 const char *gateway_api_status_of_links(arena_t *arena, const gateway_api_result_t *result,
                                         const char *now);

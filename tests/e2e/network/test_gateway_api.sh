@@ -309,6 +309,19 @@ check_agreement
 put Gateway second 'gatewayClassName: other, listeners: [{name: http, port: 80, protocol: HTTP}]'
 soon "a Gateway that changes its class loses its Service" NotFound ctl get service second-troupe
 soon "and its routes their status" '^\[\]$' ctl get httproute other -o jsonpath='{.status.parents}'
+soon "and the Gateway its own" '^Accepted=Unknown Pending' conditions gateway/second
+put GatewayClass mine 'controllerName: troupe.io/gateway'
+put Gateway second 'gatewayClassName: mine, listeners: [{name: http, port: 80, protocol: HTTP}]'
+soon "a class with a Gateway gets a finalizer" gateway-exists ctl get gatewayclass mine -o jsonpath='{.metadata.finalizers}'
+ctl delete gatewayclass mine --wait=false > /dev/null
+soon "so it serves after its deletion" '^Programmed=True' conditions gateway/second
+ctl delete gateway second > /dev/null
+soon "until its last Gateway is gone" NotFound ctl get gatewayclass mine
+ctl delete crd gatewayclasses.gateway.networking.k8s.io --wait=false > /dev/null
+soon "the finalizer does not keep the definition" NotFound ctl get crd gatewayclasses.gateway.networking.k8s.io
+soon "a Gateway without a class is not programmed" '^Programmed=Unknown' conditions gateway/web
+gateway_api_definitions | apply
+soon "until the class returns" '^Programmed=True' conditions gateway/web
 gateway_api_definitions | ctl delete -f - > /dev/null
 AT=${IP_OF[w1]}
 soon "without the definitions the ports of Gateways close" '^0$' on w1 sh -c 'ss -ltn | grep -c ":8080 "'

@@ -81,7 +81,7 @@ static const char *set_patch(arena_t *arena, const char *gateway, const char *st
                                                       "[" LISTENER("b", "hostname: b") "]}, %.*s"),
                               gateway, (int)strlen(status) - 2, status + 1));
     return *gateway ? gateway_api_status_of_parent(arena, plan.parents.at[1], "t")
-                    : gateway_api_status_of_other_set(arena, &plan.other_sets.at[0], "t");
+                    : gateway_api_status_of_other(arena, &plan.others.at[0], "t");
 }
 
 Test(gateway_api_status, a_listener_set_is_not_accepted_after_its_gateway_has_gone)
@@ -96,4 +96,33 @@ Test(gateway_api_status, a_listener_set_is_not_accepted_after_its_gateway_has_go
     cr_expect_null(set_patch(&arena, "", alone));
     cr_expect_null(
         set_patch(&arena, "", "{status: {conditions: [{type: Accepted, status: 'True'}]}}"));
+}
+
+// `status` is a patch, or "{}".
+static const char *gateway_patch(arena_t *arena, const char *class, const char *spec,
+                                 const char *status) {
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan =
+        rig_plan(arena,
+                 arena_printf(arena,
+                              "%s" GATEWAY_API_OBJECT("Gateway", "d", "g",
+                                                      "spec: {gatewayClassName: troupe, %s}, %.*s"),
+                              class, spec, (int)strlen(status) - 2, status + 1));
+    return *class ? gateway_api_status_of_parent(arena, plan.parents.at[0], "t")
+                  : gateway_api_status_of_other(arena, &plan.others.at[0], "t");
+}
+
+Test(gateway_api_status, a_gateway_without_its_class_loses_its_status)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *const specs[] = {"listeners: [" LISTENER("a", "") "]", "listeners: []"};
+    for (size_t i = 0; i < LENGTH_OF(specs); i++) {
+        const char *alone =
+            gateway_patch(&arena, "", specs[i], gateway_patch(&arena, CLASS, specs[i], "{}"));
+        cr_assert(alone && strstr(alone, CONDITION("Programmed", "Unknown", "Pending")));
+        cr_expect(strstr(alone, "\"listeners\":[],\"addresses\":[]"));
+        cr_expect_null(gateway_patch(&arena, "", specs[i], alone));
+    }
+    cr_expect_null(gateway_patch(&arena, "", "",
+                                 "{status: {conditions: [{type: Accepted, status: 'True'}]}}"));
 }
