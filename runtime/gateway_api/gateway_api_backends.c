@@ -253,7 +253,12 @@ const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
     const bool is_stream = backend.protocol == INGRESS_PROTOCOL_TCP;
     gateway_api_policy_t *policy =
         is_stream && !is_terminated ? NULL : find_policy(p, route, &backend);
-    if (policy && !policy->pem) return NULL;
+    if (policy && !policy->pem) {
+        gateway_api_fail(p, &route->unresolved, "UnsupportedProtocol",
+                         "BackendTLSPolicy %s of Service %s is not usable; see its status",
+                         policy->result.object.name, backend.service_key);
+        return NULL;
+    }
     if (policy) {
         if (!is_stream) backend.protocol = INGRESS_PROTOCOL_TLS;
         backend.authority = policy->pem;

@@ -103,7 +103,7 @@ void gateway_api_accept_listeners(gateway_api_planner_t *p, gateway_api_parent_t
 // `modes` has a bit for the mode of each listener that the route is attached to.
 gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
                                            const node_t *spec, unsigned modes);
-// Returns NULL if requests for this backendRef must fail.
+// Returns NULL if requests for this backendRef must fail. The route is then unresolved.
 const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
                                                    gateway_api_result_t *route,
                                                    const node_t *reference, bool is_terminated);

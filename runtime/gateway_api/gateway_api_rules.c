@@ -209,6 +209,7 @@ static bool add_backends(gateway_api_reader_t *r, text_t *steps, const node_t *r
     GATEWAY_API_EACH(one, rule, "backendRefs") {
         const ingress_upstream_t *backend =
             gateway_api_find_backend(r->p, r->route, one, r->is_terminated);
+        assert(backend || r->route->unresolved.reason);
         text_addf(steps, "|to,%d,%s", weight_of(one), backend ? backend->name : "");
         is_valid &= add_filters(r, steps, one);
         if (!backend) continue;

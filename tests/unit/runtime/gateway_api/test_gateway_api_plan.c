@@ -327,9 +327,9 @@ Test(gateway_api_plan, a_policy_that_is_not_usable_closes_its_backend)
 {
     expect_plan(RULE("") POLICY("p", "", AUTHORITY("bad")) POLICY("q", "", AUTHORITY("good")),
                 "p NoValidCACertificate\np unresolved InvalidCACertificateRef\nq Conflicted\n"
-                "a|| to,1,\n");
+                "r unresolved UnsupportedProtocol\na|| to,1,\n");
     expect_plan(RULE("") POLICY("p", "", AUTHORITY("good") ", subjectAltNames: [{}]"),
-                "p Invalid\na|| to,1,\n");
+                "p Invalid\nr unresolved UnsupportedProtocol\na|| to,1,\n");
     expect_plan(RULE("") POLICY("p", "sectionName: secure", AUTHORITY("bad")),
                 "p NoValidCACertificate\np unresolved InvalidCACertificateRef\n"
                 "a|| to,1,d_web_80_http\n");
@@ -342,7 +342,7 @@ Test(gateway_api_plan, the_certificates_of_a_policy_are_counted_and_limited)
     gateway_api_plan_t plan = rig_plan(&arena, RULE("") POLICY("p", "", AUTHORITY("roots")));
     cr_expect_eq(plan.backends.at[0].authority_len, 150);
     expect_plan(RULE("") POLICY("p", "", AUTHORITY("roots}, {kind: ConfigMap, name: roots")),
-                "p Invalid\na|| to,1,\n");
+                "p Invalid\nr unresolved UnsupportedProtocol\na|| to,1,\n");
 }
 
 Test(gateway_api_plan, a_policy_for_an_unknown_port_gets_a_status)
@@ -367,7 +367,7 @@ Test(gateway_api_plan, a_policy_applies_to_a_tls_route_only_where_tls_ends)
                                        "spec: {parentRefs: [{name: g}], rules: [{" TO(80) "}]}")
                         POLICY("p", "", AUTHORITY("bad")),
                 "p NoValidCACertificate\np unresolved InvalidCACertificateRef\n"
-                "a|a| to,1,\nb|b| to,1,d_web_80_tcp\n");
+                "r unresolved UnsupportedProtocol\na|a| to,1,\nb|b| to,1,d_web_80_tcp\n");
 }
 
 Test(gateway_api_plan, a_namespace_that_needs_too_many_checks_delays_no_other)
