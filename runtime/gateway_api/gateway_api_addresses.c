@@ -15,12 +15,17 @@ static void read_wanted_address(gateway_api_planner_t *p, gateway_api_parent_t *
             (*value && !ip_parse(value).family))
             gateway_api_fail(p, &gateway->refusal, "UnsupportedAddress",
                              "an address must be an IP address");
+        else if (*value && !p->view->has_pool)
+            gateway_api_fail(p, &gateway->unassigned, "AddressNotUsable",
+                             "Gateways share the addresses of all nodes; remove spec.addresses, or "
+                             "set a range with `troupe config set loadBalancer=RANGE`");
         else if (*value && *gateway->wanted_address)
             gateway_api_fail(p, &gateway->unassigned, "AddressNotUsable",
                              "a Gateway can ask for one address only");
         else if (*value)
             gateway->wanted_address = ip_print(p->arena, ip_parse(value));
     }
+    gateway->has_unusable_address = gateway->unassigned.reason;
 }
 
 static const Core__LoadBalancerStatus *addresses_of(const Core__Service *service) {
@@ -96,8 +101,8 @@ static void add_rows(gateway_api_planner_t *p, const gateway_api_listener_t *l, 
 
 static bool may_open(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
     const Core__Service *service = l->parent->gateway->service;
-    return l->is_accepted && service && load_balancer_is_of_gateway(service) &&
-           !service_ranges_of(&p->scratch, service).len;
+    return l->is_accepted && !l->parent->gateway->has_unusable_address && service &&
+           load_balancer_is_of_gateway(service) && !service_ranges_of(&p->scratch, service).len;
 }
 
 static void place_on_nodes(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {

@@ -99,6 +99,7 @@ struct gateway_api_parent {
     gateway_api_allowed_t allowed;
     const char *service_name, *wanted_address;
     const Core__Service *service; // NULL: it has none yet
+    bool has_unusable_address;    // in its spec, so it is served at no address
     bool is_name_taken;           // by another Service
     bool is_forbidden; // it has never got its Service, so it keeps no other Gateway from a host
     size_t sets_len, ports_len;

@@ -242,6 +242,7 @@ Test(gateway_api_plan, an_owner_that_cannot_serve_keeps_its_hosts_closed)
     expect_closed(GATEWAY("g", SHOP, "tls: {frontend: {}}"));
     expect_closed(GATEWAY("g", SHOP, "infrastructure: {parametersRef: {}}"));
     expect_closed(GATEWAY("g", SHOP, "addresses: [{type: Hostname}]"));
+    expect_closed(GATEWAY("g", SHOP, "addresses: [{value: 10.0.0.1}]"));
     expect_closed(GATEWAY("g", LISTENER("a", "hostname: shop, tls: {options: {a: b}}"), ""));
     expect_closed(GATEWAY("g", SHOP SHOP, ""));
     expect_closed(GATEWAY("g", LISTENER("b", "hostname: b"),
