@@ -36,10 +36,6 @@ static const char *port_name(arena_t *arena, const Core__ServicePort *port) {
     return load_balancer_port_name(arena, port->port, port->protocol);
 }
 
-static bool is_local(const Core__Service *s) {
-    return streq(or_empty(s->spec->externaltrafficpolicy), "Local");
-}
-
 static bool has_family(const Core__Service *s, const char *family) {
     return s->spec->n_ipfamilies ? str_list_has(s->spec->ipfamilies, s->spec->n_ipfamilies, family)
                                  : streq(family, "IPv4");
@@ -69,7 +65,8 @@ static bool lacks_haproxy(const Core__Service *s, const balancer_candidate_t *no
 static bool can_serve(const balancer_view_t *view, const Core__Service *s,
                       const balancer_candidate_t *node) {
     return node->is_eligible && (node->ip.family || node->ipv6.family) && !lacks_haproxy(s, node) &&
-           (!is_local(s) || view->has_endpoint(view->has_endpoint_arg, s, node->name));
+           (!balancer_wishes_is_local(s) ||
+            view->has_endpoint(view->has_endpoint_arg, s, node->name));
 }
 
 static const balancer_candidate_t *node_with(const balancer_view_t *view, ip_t ip) {

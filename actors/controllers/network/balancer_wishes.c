@@ -50,8 +50,9 @@ const char *balancer_wishes_pool(const Core__Service *service) {
     return first_annotation(service, keys);
 }
 
-static bool is_local(const Core__Service *service) {
-    return streq(or_empty(service->spec->externaltrafficpolicy), "Local");
+bool balancer_wishes_is_local(const Core__Service *service) {
+    return streq(or_empty(service->spec->externaltrafficpolicy), "Local") &&
+           !load_balancer_is_of_gateway(service);
 }
 
 static bool have_same_pods(const Core__Service *a, const Core__Service *b) {
@@ -77,5 +78,6 @@ bool balancer_wishes_may_share(const Core__Service *a, const Core__Service *b) {
     bool agree = (*key && streq(key, balancer_wishes_sharing_key(b))) ||
                  (balancer_wishes_names_address(a) && balancer_wishes_names_address(b) &&
                   streq(a->metadata->namespace_, b->metadata->namespace_));
-    return agree && is_local(a) == is_local(b) && (!is_local(a) || have_same_pods(a, b));
+    return agree && balancer_wishes_is_local(a) == balancer_wishes_is_local(b) &&
+           (!balancer_wishes_is_local(a) || have_same_pods(a, b));
 }

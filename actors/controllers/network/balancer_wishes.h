@@ -12,5 +12,8 @@ const char *balancer_wishes_pool(const Core__Service *service);   // MetalLB's n
 bool balancer_wishes_names_address(const Core__Service *service); // by the field or an annotation
 // Returns the address that a restored Service had, while it has none and names none; else IP_NONE.
 ip_t balancer_wishes_former(const Core__Service *service, ip_family_t family);
+// Returns true if only nodes with an endpoint may serve it. The Service of a Gateway has no
+// endpoints.
+bool balancer_wishes_is_local(const Core__Service *service);
 // Returns true if both may have one address. Their ports must differ, too.
 bool balancer_wishes_may_share(const Core__Service *a, const Core__Service *b);

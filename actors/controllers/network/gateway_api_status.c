@@ -296,7 +296,8 @@ static bool add_ports(text_t *out, const gateway_api_plan_t *plan,
     }
     bool is_same = now && now->n_ports == imap_len(&ports);
     for (size_t i = 0; is_same && i < now->n_ports; i++)
-        is_same = imap_get(&ports, (uint64_t)now->ports[i]->port);
+        is_same = imap_get(&ports, (uint64_t)now->ports[i]->port) &&
+                  (is_empty(now->ports[i]->protocol) || streq(now->ports[i]->protocol, "TCP"));
     return is_same;
 }
 

@@ -532,3 +532,10 @@ Test(balancer_plan, a_taken_port_costs_only_its_gateways_the_node)
     apply();
     cr_expect_eq(other->status->loadbalancer->n_ingress, 1);
 }
+
+Test(balancer_plan, the_traffic_policy_of_a_gateway_has_no_effect)
+{
+    const Core__Service *web = add("web", GATEWAY_MARK "spec.externalTrafficPolicy=Local");
+    apply();
+    cr_expect_eq(web->status->loadbalancer->n_ingress, 3);
+}
