@@ -74,6 +74,12 @@ static void read_sockets(pid_t pid, imap_t *inodes) {
     if (fds) closedir(fds);
 }
 
+size_t haproxy_process_count_sockets(haproxy_process_t one) {
+    CLEANUP(imap_done) imap_t inodes = {0};
+    read_sockets(one.pid, &inodes);
+    return imap_len(&inodes);
+}
+
 // The start time is read after the descriptor is open, so both are of the same process.
 void haproxy_process_signal(const char *folder, haproxy_process_t one, int signal) {
     char *root CLEANUP(free_charp) = str_printf("%s/" HAPROXY_ROOT, folder);
