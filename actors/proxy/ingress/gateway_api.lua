@@ -188,15 +188,26 @@ function actions.prefix(r, start)
 end
 
 function actions.redirect(r, code, scheme, host, port)
+  local own, forwarded = r.txn:get_var('req.scheme'), header_of(r, 'x-forwarded-proto')
+  -- The header differs from the connection behind a trusted proxy, whose port is not the listener's.
+  if scheme == '' and forwarded ~= own and (forwarded == 'http' or forwarded == 'https') then
+    scheme = forwarded
+  end
   if port == '0' then port = scheme == '' and r.port or scheme == 'http' and '80' or '443' end
-  if scheme == '' then scheme = r.txn:get_var('req.scheme') end
+  if scheme == '' then scheme = own end
   if host == '' then host = r.host:sub(1, 1) == '[' and header_of(r, 'host'):match('^.-%]') or r.host end
   port = port == (scheme == 'http' and '80' or '443') and '' or ':' .. port
   r.status, r.location = tonumber(code), scheme .. '://' .. host .. port
 end
 
+local function without_default_port(origin)
+  return origin:match('^(https://.*):443$') or origin:match('^(http://.*):80$') or origin
+end
+
 local function allows(origins, origin)
-  for pattern in origins:gmatch('[^, ]+') do
+  origin = without_default_port(origin)
+  for written in origins:gmatch('[^, ]+') do
+    local pattern = without_default_port(written)
     local head, tail = pattern:match('^(.-)%*(.*)')
     if pattern == origin or (head and #origin > #head + #tail and origin:sub(1, #head) == head and
         origin:sub(#origin - #tail + 1) == tail) then return true end

@@ -227,6 +227,14 @@ touch "$WORK/stop"
 soon "no request has failed" '^done: .* 0 failures' cat "$WORK/load.log"
 soon "nor that of a connection from before the reloads" '^done: 2 answers, 0 failures' cat "$WORK/idle.log"
 
+route moved '{filters: [{type: RequestRedirect, requestRedirect: {hostname: new, statusCode: 301}}]}'
+route cors "{$(to 8001), filters: [{type: CORS, cors: {allowOrigins: ['https://app:443']}}]}"
+soon "an origin may name its default port" '^access-control-allow-origin: https://app.$' fetch -i -H 'Origin: https://app' http://cors/
+check "a client cannot choose the scheme of a redirect" is '^location: http://new/' fetch -i -H 'X-Forwarded-Proto: https' http://moved/
+configure "ingressTrustedProxies=$NET.1"
+soon "a trusted proxy can" '^location: https://new/' fetch -i -H 'X-Forwarded-Proto: https' http://moved/
+configure ingressTrustedProxies=none
+
 policy() { put BackendTLSPolicy pod "targetRefs: [{kind: Service, name: echo, sectionName: c}],
     validation: {hostname: $1, caCertificateRefs: [{kind: ConfigMap, name: authority}]}"; }
 policy pod; route secure "{$(to 8443)}"
