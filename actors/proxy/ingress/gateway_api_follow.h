@@ -28,7 +28,7 @@ typedef struct {
     int64_t give_up_ms; // when the wait for a refused list ends; 0: none is refused
     arena_t arena;
     gateway_api_plan_t plan;
-    map_t used; // key of a Service -> the record that the plan borrows from, or this struct
+    map_t used; // key of a Service or a parent -> the record that the plan borrows, or this struct
     bool is_dirty, has_new_list; // the owner may set the first, and clears the second
 } gateway_api_follow_t;
 

@@ -109,7 +109,7 @@ static void add_loss(shared_hosts_divider_t *d, const gateway_api_listener_t *l,
         .listener = l,
         .message = arena_printf(d->arena,
                                 "Ingress %s/%s has %s for %s, and goes before listener %.253s; "
-                                "remove the host from one of them",
+                                "to undo that, remove the host from the Ingress",
                                 ingress->metadata->namespace_, ingress->metadata->name, claim, host,
                                 l->name),
         .next = d->losses};
