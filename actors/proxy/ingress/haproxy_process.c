@@ -74,10 +74,16 @@ static void read_sockets(pid_t pid, imap_t *inodes) {
     if (fds) closedir(fds);
 }
 
-size_t haproxy_process_count_sockets(haproxy_process_t one) {
-    CLEANUP(imap_done) imap_t inodes = {0};
-    read_sockets(one.pid, &inodes);
-    return imap_len(&inodes);
+size_t haproxy_process_find_least_used(const haproxy_process_t *all, size_t len) {
+    size_t least = 0, least_sockets = SIZE_MAX;
+    for (size_t i = 0; i < len; i++) {
+        CLEANUP(imap_done) imap_t inodes = {0};
+        read_sockets(all[i].pid, &inodes);
+        if (imap_len(&inodes) > least_sockets) continue;
+        least = i;
+        least_sockets = imap_len(&inodes);
+    }
+    return least;
 }
 
 // The start time is read after the descriptor is open, so both are of the same process.

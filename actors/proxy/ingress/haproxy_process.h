@@ -20,7 +20,9 @@ typedef VEC(haproxy_process_t) haproxy_processes_t;
 haproxy_processes_t haproxy_process_find(const char *folder); // *returned*; oldest first
 // Sends nothing if the process has exited, also if another one has its pid.
 void haproxy_process_signal(const char *folder, haproxy_process_t one, int signal);
-size_t haproxy_process_count_sockets(haproxy_process_t one);
+// Returns the place of the process with the fewest connections. Among equals it is the last one,
+// because a connection that has lasted longer is more likely a stream.
+size_t haproxy_process_find_least_used(const haproxy_process_t *all, size_t len);
 // Ends all processes and deletes the folder.
 void haproxy_process_remove(const char *folder);
 

@@ -65,23 +65,12 @@ void haproxy_sync_retry_now(haproxy_sync_t *s) {
 
 // ---- starting -----------------------------------------------------------------------------------
 
-// Returns the old process with the fewest connections. Among equals it is the newest one, because
-// a connection that has lasted longer is more likely a stream.
-static size_t find_least_used(const haproxy_processes_t *all) {
-    size_t least = 0, least_sockets = SIZE_MAX;
-    for (size_t i = 0; i + 1 < all->len; i++) {
-        const size_t sockets = haproxy_process_count_sockets(all->at[i]);
-        if (sockets <= least_sockets) least = i, least_sockets = sockets;
-    }
-    return least;
-}
-
 // Ends old processes beyond the limit. Returns how many remain beside the newest.
 static size_t limit_old_processes(const haproxy_sync_t *s, size_t max) {
     haproxy_processes_t all = haproxy_process_find(s->folder);
     size_t old = all.len ? all.len - 1 : 0;
     for (; old >= max; old--) {
-        const size_t least = find_least_used(&all);
+        const size_t least = haproxy_process_find_least_used(all.at, old);
         haproxy_process_signal(s->folder, all.at[least], SIGKILL);
         vec_remove(&all, least);
     }
