@@ -90,6 +90,14 @@ static bool asks_for_tls(shared_hosts_divider_t *d, const ingress_route_t *route
            map_get(&d->asked, asked_key(d, route->ingress, wildcard_of(d, route->host)));
 }
 
+// An Ingress also serves HTTPS without asking. Another namespace must not take that from it.
+static bool keeps_tls(shared_hosts_divider_t *d, const ingress_route_t *route) {
+    if (asks_for_tls(d, route)) return true;
+    const gateway_api_listener_t *l = find_listener(d, HAPROXY_HTTPS_PORT, route->host);
+    return l && !streq(or_empty(route->scheme), "http") &&
+           !streq(l->parent->object.ns, route->ingress->metadata->namespace_);
+}
+
 // ---- dividing -----------------------------------------------------------------------------------
 
 static void add_row(shared_hosts_divider_t *d, const char *kind, const char *host) {
@@ -153,9 +161,10 @@ static void add_ingresses(shared_hosts_divider_t *d, const ingress_plan_t *plan)
         if (!*route->host) continue;
         take_requests(d, route->ingress, route->scheme, route->host);
         if (map_get(&certified, "")) offer_certificate(d, route->host);
-        if (asks_for_tls(d, route))
-            take_tls(d, map_get(&certified, wildcard_of(d, route->host)) ? "ingress" : "secure",
-                     route->ingress, route->host);
+        const bool is_certified =
+            asks_for_tls(d, route) && map_get(&certified, wildcard_of(d, route->host));
+        if (keeps_tls(d, route))
+            take_tls(d, is_certified ? "ingress" : "secure", route->ingress, route->host);
     }
     for (size_t i = 0; i < plan->fences.len; i++) {
         const ingress_fence_t *fence = &plan->fences.at[i];

@@ -83,7 +83,7 @@ await 15 is CN=pod subject https://bare/
 apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: bare}, spec: {
     rules: [{host: bare, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
 await 15 is '^8002 ' fetch http://bare/
-check "an Ingress that does not ask for TLS leaves the name to a listener" is CN=pod subject https://bare/
+check "an Ingress that does not ask for TLS leaves the name to a listener of its namespace" is CN=pod subject https://bare/
 ctl patch ingress bare --type=merge -p '{"spec":{"tls":[{"hosts":["bare"]}]}}' > /dev/null
 soon "one that asks has its host, also without a certificate" "^8002 .* https:443 200$" fetch https://bare/
 soon "and the Gateway gets an event" 'HostTaken .*thief .*Ingress default/bare has TLS for bare' ctl get events

@@ -15,7 +15,7 @@ static void expect_division(const char *yaml, const char *spec, const char *host
     const Networking__Ingress *ingress =
         build(&arena, &networking__ingress__descriptor,
               arena_printf(&arena,
-                           "metadata.namespace=e; metadata.name=i; spec.rules[0].host=a.x; %s",
+                           "metadata.namespace=d; metadata.name=i; spec.rules[0].host=a.x; %s",
                            spec));
     ingress_route_t route = {.host = "a.x", .ingress = ingress};
     ingress_certificate_t certificate = {.host = host, .ingress = is_named ? ingress : NULL};
@@ -28,7 +28,7 @@ static void expect_division(const char *yaml, const char *spec, const char *host
     if (strstr(division.rows, "ingress|a.x ")) text_add(&out, "certificate;");
     if (strstr(division.rows, "secure|a.x ")) text_add(&out, "secure;");
     for (const shared_hosts_loss_t *loss = division.losses; loss; loss = loss->next)
-        text_add(&out, strstr(loss->message, "e/i has TLS for a.x") ? "lost TLS;" : "lost rules;");
+        text_add(&out, strstr(loss->message, "/i has TLS for a.x") ? "lost TLS;" : "lost rules;");
     cr_expect_str_eq(text_str(&out), wanted, "got %s, wanted %s", text_str(&out), wanted);
 }
 
@@ -42,6 +42,9 @@ Test(shared_hosts, only_an_ingress_that_asks_for_tls_goes_before_passthrough)
     expect_division(PASSTHROUGH, "spec.tls[0].hosts[0]=*.x", "*.x", true, "certificate;lost TLS;");
     ASSERT_NO_LEAKS();
 }
+
+Test(shared_hosts, passthrough_takes_no_host_from_another_namespace)
+{ expect_division(PASSTHROUGH, "metadata.namespace=e", NULL, false, "secure;lost TLS;"); }
 
 Test(shared_hosts, only_the_certificate_of_a_tls_entry_goes_before_that_of_a_listener)
 {
