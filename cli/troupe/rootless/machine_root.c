@@ -16,6 +16,8 @@
 
 #define SHARED_MEMORY "/dev/shm"
 
+enum { LINKS_MAX = 40 }; // as in Linux
+
 static const char *const kernel_folders[] = {"/dev", "/proc", "/sys"};
 
 static err_t show_folder(const char *path, const char *target, why_t *why) {
@@ -86,6 +88,48 @@ static err_t show_shared(const char *root, const char *path, why_t *why) {
     return show_read_only(path, target, why);
 }
 
+// Returns the path that the machine reaches by `path`, in the arena; NULL: its links form a loop.
+// The kernel would resolve an absolute link from the computer's root.
+static const char *follow_links(arena_t *arena, const char *root, const char *path) {
+    char *rest = arena_strdup(arena, path);
+    const char *done = "";
+    for (int links = 0; rest;) {
+        const char *name = strsep(&rest, "/");
+        char link[PATH_MAX] = "";
+        if (streq(name, "..") && *done)
+            done = arena_strndup(arena, done, (size_t)(strrchr(done, '/') - done));
+        if (!*name || streq(name, ".") || streq(name, "..")) continue;
+        if (readlink(arena_printf(arena, "%s%s/%s", root, done, name), link, sizeof link - 1) < 0) {
+            done = arena_printf(arena, "%s/%s", done, name);
+            continue;
+        }
+        if (++links > LINKS_MAX) return NULL;
+        if (*link == '/') done = "";
+        rest = arena_printf(arena, "%s/%s", link, or_empty(rest));
+    }
+    return *done ? done : "/";
+}
+
+static int by_length(const void *a, const void *b) {
+    return (int)strlen(*(const char *const *)a) - (int)strlen(*(const char *const *)b);
+}
+
+// A folder comes before those in it, because it brings the links that they may pass.
+static err_t show_mounted(const char *root, const site_access_t *access, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    site_access_t sorted = *access, reached = {0};
+    err_t err = ERR_OK;
+    qsort(sorted.folders, sorted.folders_len, sizeof *sorted.folders, by_length);
+    for (size_t i = 0; !err && i < sorted.folders_len; i++) {
+        const char *inside = follow_links(&arena, root, sorted.folders[i]);
+        if (!inside) return why_errno(why, ELOOP, "--mount %s", sorted.folders[i]);
+        err = site_access_add_folder(&reached, &arena, inside, why); // refuses a node's own folder
+        if (!err)
+            err = show_folder(sorted.folders[i], arena_printf(&arena, "%s%s", root, inside), why);
+    }
+    return err;
+}
+
 static err_t make_own_folders(const char *root, why_t *why) {
     static const char *const public[] = {"/tmp", "/var/tmp"};
     CLEANUP(free_charp) char *run = str_printf("%s/run", root);
@@ -111,10 +155,7 @@ err_t machine_root_enter(const char *root, const char *shared, const site_access
     for (const char *const *folder = dev_machine_system_folders; !err && *folder; folder++)
         err = show_system(root, *folder, why);
     for (char *rest = list; !err && rest;) err = show_shared(root, strsep(&rest, ":"), why);
-    for (size_t i = 0; !err && i < access->folders_len; i++) {
-        CLEANUP(free_charp) char *target = str_printf("%s%s", root, access->folders[i]);
-        err = show_folder(access->folders[i], target, why);
-    }
+    if (!err) err = show_mounted(root, access, why);
     if (!err && syscall(SYS_pivot_root, root, old)) return why_errno(why, errno, "change the root");
     return err;
 }
