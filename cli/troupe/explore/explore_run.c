@@ -331,11 +331,19 @@ static void report_restless(run_state_t *s) {
 }
 
 static err_t await_rest(run_state_t *s, why_t *why) {
+    enum { NOTICE_MS = 10 * 1000 };
     s->compared_changes = 0;
-    for (;;) {
+    for (bool has_noticed = false;;) {
         err_t err = observe(s, why);
         if (err || s->outcome->symptoms.len) return err;
         const rest_view_t view = view_of(s);
+        if (!view.has_requested && view.waited_ms >= NOTICE_MS && !has_noticed) {
+            (void)fprintf(stderr,
+                          "\nThe program has sent no request yet; it must use $KUBECONFIG. Waiting "
+                          "for up to %d s. Its log is %s\n",
+                          REST_START_MS / 1000, path_of(s, PROGRAM_LOG));
+            has_noticed = true;
+        }
         switch (rest_plan(&s->scenario->times, &view)) {
         case REST_WAIT: break;
         case REST_END_FAULT:
