@@ -13,17 +13,18 @@ static void add_request(availability_t *self, int64_t sent_ms, bool is_good) {
 }
 
 void availability_add(availability_t *self, int64_t sent_ms, bool is_good) {
-    if (sent_ms - self->last_ms > URL_MONITOR_SLOW_MS) {
+    if (sent_ms - self->last_ms > (self->is_resumed ? URL_MONITOR_EVERY_MS : URL_MONITOR_SLOW_MS)) {
         self->unmeasured_ms += sent_ms - self->last_ms;
         while (sent_ms - self->last_ms > URL_MONITOR_EVERY_MS)
             add_request(self, self->last_ms + URL_MONITOR_EVERY_MS, false);
     }
+    self->is_resumed = false;
     add_request(self, sent_ms, is_good);
 }
 
 const char *availability_judge(const availability_t *self,
                                const Experiments__ExperimentCheck *check, arena_t *arena) {
-    if (is_empty(check->maxgap) && !check->has_minavailability) return NULL;
+    if (!experiment_has_demands(check)) return NULL;
     if (!self->requests) return arena_printf(arena, "%s was not measured", check->address);
     const double percent =
         100.0 * (double)(self->requests - self->failures) / (double)self->requests;

@@ -6,9 +6,11 @@
 typedef struct {
     int64_t requests, failures, longest_gap_ms;
     int64_t unmeasured_ms;
-    int64_t last_ms;      // when the last request was sent
-    int64_t gap_since_ms; // when the first of the present failures was sent
+    int64_t redirects, client_errors; // among the good ones
+    int64_t last_ms;                  // when the last request was sent
+    int64_t gap_since_ms;             // when the first of the present failures was sent
     bool is_in_gap;
+    bool is_resumed; // results after `last_ms` were lost with a predecessor
 } availability_t;
 
 // Call it in the order in which the requests were sent; times count from the start of the faults. A

@@ -11,6 +11,7 @@
 // actor with it, and its successor must neither forget nor repeat it.
 #include "actors/chaos/chaos_actor.h"
 #include "actors/chaos/run.h"
+#include "actors/chaos/verdict.h"
 #include "actors/chaos/witness.h"
 #include "actors/chaos/workloads.h"
 #include "runtime/actor/faults.h"
@@ -46,11 +47,11 @@ enum {
     STATUS_EVERY_MS = 1000,
     LOOK_EVERY_MS = 500,     // at actors and nodes
     FAULTS_EVERY_MS = 200,   // while a fault should be on
-    STEADY_WITHIN_MS = 1500, // an answer this old is still one
     STRIKE_WITHIN_MS = 5000, // its targets may be away just now
     ANNOUNCE_MS = 500,       // at most: the store may be what is struck already
     ASK_MS = 2000,
     SETTLE_MS = 1000,
+    LAST_RESULT_MS = URL_MONITOR_TIMEOUT_MS + URL_MONITOR_SLOW_MS, // after the recovery
 };
 
 typedef struct {
@@ -72,7 +73,6 @@ typedef struct {
     uint64_t reads_at_clear; // the witness'
     int64_t actors_ms, faults_ms, status_ms, looks_ms;
     int64_t steady_ms; // when all was well last, or begun
-    int64_t undone_ms; // when the recovery was last seen to lack something
     // Of the last status that was sent:
     run_phase_t status_phase;
     size_t status_breaks, status_hits, status_outcomes;
@@ -95,10 +95,21 @@ static bool world_is_synced(const chaos_t *self) {
     return true;
 }
 
+static const Core__Pod *find_pod(void *arg, const char *key) {
+    const record_t *pod = informer_get_key(arg, key);
+    return pod ? RECORD_AS(Core__Pod, pod) : NULL;
+}
+
 // A pod that has come back may fail again, so the end of a run looks at all owners once more.
 static void look_at_pods(chaos_t *self) {
     run_t *r = self->run;
+    const int64_t now_ms = actor_now_ms(self->me);
+    const holding_pods_t pods = {.find = find_pod, .arg = self->workloads.pods, .revision = INT64_MAX};
     for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++) {
+        holding_loss_t loss;
+        if (hit->holdings && hit->outcome == HIT_MADE && now_ms < hit->end_ms &&
+            pod_holdings_find_loss(actor_arena(self->me), hit->holdings, &pods, &loss))
+            run_lost_holding(r, hit, &loss, now_ms);
         if (hit->owner_uid && (hit->recovered_ms < 0 || r->phase == RUN_RECOVER))
             hit->is_unready = !workloads_have_pods_of(&self->workloads, hit);
         if (hit->has_boot && hit->node && hit->recovered_ms < 0)
@@ -109,20 +120,27 @@ static void look_at_pods(chaos_t *self) {
 
 // The statuses of workloads follow those of their pods a little later.
 static bool has_settled(chaos_t *self, bool is_done) {
-    const run_t *r = self->run;
+    run_t *r = self->run;
     bool has_boot = false;
     for (size_t i = 0; i < r->hits.len; i++) has_boot |= r->hits.at[i].has_boot;
-    if (!is_done) self->undone_ms = actor_now_ms(self->me);
-    return is_done && (!has_boot || actor_now_ms(self->me) - self->undone_ms >= SETTLE_MS);
+    if (!is_done) r->unrecovered_ms = actor_now_ms(self->me);
+    return is_done && (!has_boot || actor_now_ms(self->me) - r->unrecovered_ms >= SETTLE_MS);
 }
 
-// `ret_as_of_ms`: when the oldest of the answers that say so came.
+#define LOOPBACK_HINT \
+    "; that is the master's own loopback, so use the IP address of a Service or an Ingress"
+
+static bool is_loopback(const url_monitor_t *monitor) {
+    return monitor->ip && (has_prefix(monitor->ip, "127.") || streq(monitor->ip, "::1"));
+}
+
+// `ret_as_of_ms`: the time of the oldest of the answers that say so.
 static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_what) {
     const run_t *r = self->run;
     int64_t as_of_ms = self->witness.answered_ms;
     int64_t now_ms = actor_now_ms(self->me);
     *ret_what = "the API does not answer";
-    if (!self->witness.is_made || now_ms - as_of_ms > STEADY_WITHIN_MS) return false;
+    if (!self->witness.is_made || now_ms - as_of_ms > RUN_STEADY_WITHIN_MS) return false;
     *ret_what = "the caches are not filled yet";
     if (!world_is_synced(self)) return false;
     for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) {
@@ -131,10 +149,10 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
             !workloads_are_steady(&self->workloads, actor_arena(self->me), check, ret_what))
             return false;
         if (!streq(check->type, "HTTP")) continue;
-        *ret_what = arena_printf(actor_arena(self->me), "%s does not answer", check->address);
-        const int64_t answered_ms = r->addresses[i].monitor.answered_ms;
-        if (!answered_ms || now_ms - answered_ms > STEADY_WITHIN_MS) return false;
-        if (answered_ms < as_of_ms) as_of_ms = answered_ms;
+        *ret_what = arena_printf(actor_arena(self->me), "%s does not answer%s", check->address,
+                                 is_loopback(&r->addresses[i].monitor) ? LOOPBACK_HINT : "");
+        if (!run_is_answering(r, i)) return false;
+        if (r->addresses[i].answered_ms < as_of_ms) as_of_ms = r->addresses[i].answered_ms;
     }
     *ret_as_of_ms = as_of_ms;
     return true;
@@ -147,14 +165,6 @@ static void request_addresses(chaos_t *self) {
         if (monitor->ip) url_monitor_step(monitor, self->me);
         for (url_result_t result; url_monitor_next(monitor, &result);) run_requested(r, i, &result);
     }
-}
-
-// A request that hangs belongs to the run. So that ends only when those of the faults have results.
-static bool has_open_requests(const chaos_t *self) {
-    const run_t *r = self->run;
-    for (size_t i = 0; i < r->spec->spec->n_steadystate; i++)
-        if (url_monitor_waits_since(&r->addresses[i].monitor) < r->phase_ms) return true;
-    return false;
 }
 
 static void on_fd(actor_t *me, int fd, uint32_t events) {
@@ -226,7 +236,7 @@ static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
     pod_strikes_view_t view = {.rule = rule,
                                .pods = records_objects(arena, pods),
                                .pods_len = pods.len,
-                               .draw = (uint64_t)r->spec->spec->seed * STRIKES_MAX + r->next};
+                               .draw = (uint64_t)r->spec->spec->seed * EXPERIMENT_STRIKES_MAX + r->next};
     size_t hits = r->hits.len;
     for (; view.number < f->n_targets; view.number++) {
         view.target = f->targets[view.number];
@@ -242,6 +252,7 @@ static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
                                                one->pod->metadata->name);
             hit_t *hit = run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pod->key), now_ms);
             hit->order = one->order ? msg_blob(&one->order->base) : blob_from(pod->uid, strlen(pod->uid) + 1);
+            if (one->order) hit->holdings = pod_holdings_of(&r->arena, one->order->fault);
             workloads_note_owner(&self->workloads, pod, hit);
         }
     return ERR_OK;
@@ -353,7 +364,7 @@ static void ask_clear(chaos_t *self) {
     clear.names = ARENA_ARRAY(actor_arena(self->me), const char *, r->next + 1);
     for (size_t i = 1; i <= r->next; i++)
         clear.names[clear.n_names++] =
-            arena_printf(actor_arena(self->me), "x-%s-%zu", r->spec->metadata->name, i);
+            arena_printf(actor_arena(self->me), "x-%s-%zu", r->id, i);
     self->asked_clear = true;
     self->is_cleared = !clear.n_names;
     if (clear.n_names)
@@ -362,7 +373,8 @@ static void ask_clear(chaos_t *self) {
 
 static void enter(chaos_t *self, run_phase_t phase) {
     self->run->phase = phase;
-    self->run->phase_ms = self->undone_ms = actor_now_ms(self->me);
+    self->run->phase_ms = actor_now_ms(self->me);
+    if (phase == RUN_RECOVER) self->run->unrecovered_ms = self->run->phase_ms;
     if (phase >= RUN_RECOVER && !self->asked_clear) ask_clear(self);
     if (phase != RUN_OVER) return;
     run_drop_announced(self->run);
@@ -374,12 +386,11 @@ static void enter(chaos_t *self, run_phase_t phase) {
 
 static void prepare(chaos_t *self, bool steady, const char *what) {
     run_t *r = self->run;
-    const char *unused = schedule_find_unused(r->spec->spec, &r->schedule);
-    if (unused) {
-        run_fail(r, arena_printf(&r->arena,
-                                 "fault %s would never be made: it lies after the duration, or "
-                                 "after the first %d strikes",
-                                 unused, STRIKES_MAX));
+    const char *refusal = verdict_check_plan(r, &r->arena);
+    for (size_t i = 0; !refusal && i < r->spec->spec->n_steadystate; i++)
+        refusal = r->addresses[i].redirect;
+    if (refusal) {
+        run_fail(r, refusal);
         enter(self, RUN_OVER);
     } else if (steady) {
         // With a full second, for startTime says no more: a successor counts from there.
@@ -409,11 +420,14 @@ static void recover(chaos_t *self, bool steady, const char *what) {
         what = "a watch lags behind";
         done = false;
     }
-    if (has_settled(self, done) && !has_open_requests(self)) {
+    const int64_t waited_ms = actor_now_ms(self->me) - r->phase_ms;
+    const char *unmeasured = NULL;
+    if (has_settled(self, done) && !(unmeasured = verdict_check_counted(r, actor_arena(self->me)))) {
         ledger_wanted(&r->ledger, true, "");
         enter(self, RUN_OVER);
-    } else if (!done && actor_now_ms(self->me) - r->phase_ms > r->schedule.recovery_ms) {
-        ledger_wanted(&r->ledger, false, what ? what : "not steady");
+    } else if (!done ? waited_ms > r->schedule.recovery_ms
+                     : unmeasured && waited_ms > r->schedule.recovery_ms + LAST_RESULT_MS) {
+        ledger_wanted(&r->ledger, false, unmeasured ? unmeasured : what ? what : "not steady");
         enter(self, RUN_OVER);
     }
 }
@@ -552,7 +566,7 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
     self->announced = r->given;
     self->witness = (witness_t){
         .ns = "kube-system",
-        .name = arena_printf(&r->arena, "chaos-%s", x->metadata->name),
+        .name = arena_printf(&r->arena, "chaos-%s", r->id),
         .tag = tag_of_run(self, TAG_WITNESS),
         .ledger = &r->ledger,
     };
@@ -588,6 +602,10 @@ static bool is_finished(const Experiments__Experiment *x) {
     return x->status && streq(or_empty(x->status->phase), "Completed");
 }
 
+static bool is_of_run(const chaos_t *self, const Experiments__Experiment *x) {
+    return x->metadata->generation == self->run->spec->metadata->generation;
+}
+
 // Older versions left their Experiments without a stamp. If a write fails, the next leader retries.
 static void stamp_finished(chaos_t *self, records_t records) {
     self->has_stamped = true;
@@ -604,16 +622,19 @@ static void settle(actor_t *me) {
     chaos_t *self = actor_state(me);
     if (!self->election.leads || !catch_up_is_done(&self->catch_up)) return;
     informer_t *all = self->experiments.all.at[0];
-    if (self->run) { // deleted, or made anew under the same name
+    if (self->run) { // deleted, made anew under the same name, or with a new spec
         const record_t *is = informer_get(all, "", self->run->spec->metadata->name);
         bool same = is && streq(is->uid, or_empty(self->run->spec->metadata->uid));
-        if (!same || is_finished(RECORD_AS(Experiments__Experiment, is))) end_run(self);
+        const Experiments__Experiment *x = same ? RECORD_AS(Experiments__Experiment, is) : NULL;
+        const bool is_changed = x && !is_of_run(self, x);
+        if (is_changed && !self->witness.is_removed) witness_remove(&self->witness, me);
+        if (!x || is_changed || is_finished(x)) end_run(self);
     }
     records_t records = informer_all(all);
     if (!self->has_stamped) stamp_finished(self, records);
     for (size_t i = 0; i < records.len && !self->run; i++) {
         const Experiments__Experiment *x = RECORD_AS(Experiments__Experiment, records.at[i]);
-        if (!is_finished(x)) begin_run(self, x);
+        if (!is_finished(x) && !x->metadata->deletiontimestamp) begin_run(self, x);
     }
     if (self->run && world_is_synced(self)) count_crowd(self);
 }
@@ -625,8 +646,10 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     if (tag_in_run(self, msg) == TAG_STATUS) {
         void *x;
         self->status_asked = false;
-        if (!api_reply_object(actor_arena(me), body, self->kind, &x))
+        if (!api_reply_object(actor_arena(me), body, self->kind, &x)) {
             informer_learn(self->experiments.all.at[0], x);
+            if (!is_of_run(self, x)) return; // the status was not stored
+        }
         self->announced = self->status_hits;
         give_orders(self);
     }

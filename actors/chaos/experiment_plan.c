@@ -4,7 +4,6 @@
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/values/quantity.h"
-#include "runtime/base/hash.h"
 #include "runtime/format/duration.h"
 
 enum { WRITE_ACKED = 1, WRITE_SEEN = 2 };
@@ -17,12 +16,6 @@ int64_t duration_ms(const char *text) {
 
 // ---- when ---------------------------------------------------------------------------------------
 
-// A repetition comes up to a quarter of its period late.
-static int64_t late_ms(int64_t seed, size_t fault, int64_t turn, int64_t every_ms) {
-    int64_t facts[] = {seed, (int64_t)fault, turn};
-    return turn ? (int64_t)(hash_fnv64a(facts, sizeof facts) % (uint64_t)(every_ms / 4 + 1)) : 0;
-}
-
 static int by_time(const void *a, const void *b) {
     const strike_t *x = a, *y = b;
     if (x->at_ms != y->at_ms) return x->at_ms < y->at_ms ? -1 : 1;
@@ -30,19 +23,15 @@ static int by_time(const void *a, const void *b) {
 }
 
 void schedule_plan(arena_t *arena, const Experiments__ExperimentSpec *spec, schedule_t *ret) {
-    *ret = (schedule_t){.at = ARENA_ARRAY(arena, strike_t, STRIKES_MAX),
+    *ret = (schedule_t){.at = ARENA_ARRAY(arena, strike_t, EXPERIMENT_STRIKES_MAX),
                         .duration_ms = duration_ms(spec->duration),
                         .recovery_ms = duration_ms(spec->recoverytimeout)};
-    for (size_t i = 0; i < spec->n_faults; i++) {
-        int64_t at_ms = duration_ms(spec->faults[i]->at);
-        int64_t every_ms = duration_ms(spec->faults[i]->every);
-        for (int64_t turn = 0; ret->len < STRIKES_MAX; turn++) {
-            int64_t when_ms = at_ms + turn * every_ms + late_ms(spec->seed, i, turn, every_ms);
-            if (when_ms >= ret->duration_ms) break;
-            ret->at[ret->len++] = (strike_t){when_ms, i};
-            if (!every_ms) break;
+    for (size_t i = 0; i < spec->n_faults; i++)
+        for (int64_t turn = 0; ret->len < EXPERIMENT_STRIKES_MAX; turn++) {
+            const int64_t at_ms = experiment_strike_ms(spec, i, turn);
+            if (at_ms < 0) break;
+            ret->at[ret->len++] = (strike_t){at_ms, i};
         }
-    }
     if (ret->len) qsort(ret->at, ret->len, sizeof *ret->at, by_time);
 }
 

@@ -7,6 +7,7 @@
 // acknowledged before, and the watch must show each acknowledged number once, in order.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
@@ -14,7 +15,7 @@
 #include "troupe/actor.pb-c.h"
 #include "troupe/experiments.pb-c.h"
 
-enum { STRIKES_MAX = 256, BROKEN_MAX_BYTES = 200 };
+enum { BROKEN_MAX_BYTES = 200 };
 
 // ---- when ---------------------------------------------------------------------------------------
 typedef struct {
@@ -27,7 +28,7 @@ typedef struct {
     int64_t duration_ms, recovery_ms;
 } schedule_t;
 // `every` repeats a fault until the duration is over, up to a quarter of it later each time, as the
-// seed says. The same spec gives the same schedule.
+// seed says. The same spec gives the same schedule. It ends at EXPERIMENT_STRIKES_MAX.
 void schedule_plan(arena_t *arena, const Experiments__ExperimentSpec *spec, schedule_t *ret);
 // The rule of a fault, named after the experiment. False: its action is no fault.
 bool strike_rule(arena_t *arena, const char *experiment, const Experiments__ExperimentFault *fault,

@@ -1,4 +1,5 @@
 #include "actors/chaos/run.h"
+#include "actors/chaos/verdict.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/troupe/experiment.h"
@@ -11,6 +12,7 @@ enum {
 
 static const char *const outcome_names[] = {[HIT_UNKNOWN] = "Unknown",
                                             [HIT_MADE] = "Made",
+                                            [HIT_RESTARTED] = EXPERIMENT_RESTARTED,
                                             [HIT_CUT_SHORT] = "CutShort",
                                             [HIT_NO_TARGET] = "NoTarget",
                                             [HIT_NOT_MADE] = "NotMade"};
@@ -22,6 +24,7 @@ static void read_address(arena_t *arena, const Experiments__ExperimentCheck *che
         experiment_read_address(arena, or_empty(check->address), &m->address, &why))
         return;
     m->ip = m->address.url.host;
+    m->needs_success = experiment_has_demands(check);
     m->host = !is_empty(check->host) ? check->host
               : m->address.is_bare   ? "troupe"
                                      : m->address.authority;
@@ -30,6 +33,10 @@ static void read_address(arena_t *arena, const Experiments__ExperimentCheck *che
 run_t *run_new(const Experiments__Experiment *experiment) {
     run_t *r = NEW(run_t);
     r->spec = (Experiments__Experiment *)msg_dup(&r->arena, &experiment->base);
+    const Meta__ObjectMeta *meta = r->spec->metadata;
+    r->id = meta->generation > 1
+                ? arena_printf(&r->arena, "%s.%lld", meta->name, (long long)meta->generation)
+                : meta->name;
     schedule_plan(&r->arena, r->spec->spec, &r->schedule);
     size_t checks = r->spec->spec->n_steadystate;
     r->addresses = ARENA_ARRAY(&r->arena, run_address_t, checks + 1);
@@ -45,6 +52,7 @@ static void hit_done(hit_t *hit) {
     free(hit->process);
     free(hit->watched);
     free(hit->message);
+    free(hit->early_end);
     free(hit->node);
     free(hit->leader);
     free(hit->owner_uid);
@@ -71,6 +79,7 @@ void run_destroy(run_t **run) {
 }
 
 #define PROCESS "process/"
+#define CLEARED "it was cleared, or lost with its process"
 #define UNMADE  "not made, as far as is known: no chaos actor was there"
 
 // ---- who was hit --------------------------------------------------------------------------------
@@ -82,15 +91,15 @@ static const Experiments__ExperimentFault *fault_of(const run_t *r, size_t numbe
 bool run_rule(const run_t *r, arena_t *arena, size_t strike, Actor__FaultRule *ret_rule) {
     const Experiments__ExperimentFault *f = fault_of(r, strike + 1);
     int64_t left_ms = r->schedule.duration_ms - r->schedule.at[strike].at_ms;
-    if (!strike_rule(arena, r->spec->metadata->name, f, strike + 1, ret_rule)) return false;
+    if (!strike_rule(arena, r->id, f, strike + 1, ret_rule)) return false;
     if (has_prefix(f->targets[0], EXPERIMENT_PODS) && left_ms > FAULT_FOR_MAX_MS)
         left_ms = FAULT_FOR_MAX_MS;
     if (ret_rule->for_ms > left_ms) ret_rule->for_ms = (uint32_t)left_ms;
     return true;
 }
 
-static bool was_made(const hit_t *hit) {
-    return hit->outcome == HIT_MADE || hit->outcome == HIT_CUT_SHORT;
+bool hit_was_made(const hit_t *hit) {
+    return hit->outcome == HIT_MADE || hit->outcome == HIT_RESTARTED || hit->outcome == HIT_CUT_SHORT;
 }
 
 static void set_outcome(run_t *r, hit_t *hit, hit_outcome_t outcome, const char *message) {
@@ -193,7 +202,7 @@ void run_refused(run_t *r, size_t first, const char *process, err_t err, const c
 void run_ended_for_pod(run_t *r, size_t index, hit_outcome_t outcome, const char *why,
                        int64_t now_ms) {
     hit_t *hit = &r->hits.at[index];
-    if (was_made(hit) || hit->message) return;
+    if (hit_was_made(hit) || hit->message) return;
     set_outcome(r, hit, outcome, why);
     if (outcome != HIT_MADE || !hit->lasts) return;
     run_set(r, hit, now_ms);
@@ -210,7 +219,7 @@ void run_pod_deleted(run_t *r, const char *key) {
 // ---- whether they were made, and for how long ---------------------------------------------------
 
 static bool is_listed(const run_t *r, const hit_t *hit, const Actor__Faults *on) {
-    CLEANUP(free_charp) char *id = str_printf("x-%s-%zu/", r->spec->metadata->name, hit->number);
+    CLEANUP(free_charp) char *id = str_printf("x-%s-%zu/", r->id, hit->number);
     for (size_t i = 0; i < on->n_rules; i++) {
         const Actor__FaultRule *rule = on->rules[i];
         if (!has_prefix(rule->name, id)) continue;
@@ -222,12 +231,24 @@ static bool is_listed(const run_t *r, const hit_t *hit, const Actor__Faults *on)
     return false;
 }
 
+static const char *describe_end(arena_t *arena, const hit_t *hit, const char *why) {
+    return arena_printf(arena, "ended after %.1f s of %g s: %s",
+                        (double)(hit->end_ms - hit->set_ms) / 1000, (double)hit->for_ms / 1000, why);
+}
+
+void run_lost_holding(run_t *r, hit_t *hit, const holding_loss_t *loss, int64_t now_ms) {
+    if (hit->outcome != HIT_MADE || now_ms >= hit->end_ms) return;
+    set_outcome(r, hit, loss->is_by_probe ? HIT_RESTARTED : HIT_CUT_SHORT, NULL);
+    hit->end_ms = hit->unlisted_ms ? hit->unlisted_ms : now_ms;
+    hit->early_end = str_dup(describe_end(&r->arena, hit, loss->why));
+}
+
 // A list may lack a rule for a moment, as while its process restarts. So one list proves no end,
 // and a later one can revoke it.
 void run_faults_listed(run_t *r, const Actor__Faults *on, int64_t asked_ms, int64_t now_ms) {
     for (hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++) {
         const int64_t due_ms = hit->set_ms + hit->for_ms;
-        if (!hit->lasts || asked_ms < hit->set_ms || now_ms >= due_ms) continue;
+        if (!hit->lasts || hit->early_end || asked_ms < hit->set_ms || now_ms >= due_ms) continue;
         if (is_listed(r, hit, on)) {
             confirm(r, hit);
             hit->unlisted_ms = 0;
@@ -261,7 +282,7 @@ static void confirm_by_start(run_t *r, hit_t *hit, const Actor__ActorInfo *a) {
 bool run_is_striking(const run_t *r, int64_t now_ms) {
     for (const hit_t *hit = r->hits.at; hit < r->hits.at + r->given; hit++)
         if (hit->outcome == HIT_UNKNOWN ? now_ms < hit->confirm_ms
-                                        : was_made(hit) && hit->lasts && now_ms < hit->set_ms + hit->for_ms)
+                                        : hit_was_made(hit) && hit->lasts && now_ms < hit->set_ms + hit->for_ms)
             return true;
     return false;
 }
@@ -367,7 +388,9 @@ static void resume_hit(run_t *r, const Experiments__ExperimentStrike *was, int64
     hit->outcome = read_outcome(was);
     hit->is_resumed = true;
     hit->is_open = streq(or_empty(was->message), HIT_OPEN);
-    if (!hit->is_open && !was_made(hit)) hit->message = str_dup(or_empty(was->message));
+    if (!hit->is_open && !hit_was_made(hit)) hit->message = str_dup(or_empty(was->message));
+    if (hit_was_made(hit) && hit->outcome != HIT_MADE && !has_suffix(or_empty(was->message), CLEARED))
+        hit->early_end = str_dup(or_empty(was->message));
     if (was->has_detectedmillis) hit->detected_ms = was->detectedmillis;
     if (was->has_recoveredmillis) hit->recovered_ms = was->recoveredmillis;
     Actor__FaultRule rule;
@@ -396,6 +419,9 @@ void run_resume(run_t *r, const Experiments__ExperimentStatus *was, int64_t now_
                                                .failures = one->failures,
                                                .longest_gap_ms = one->longestgapmillis,
                                                .unmeasured_ms = one->unmeasuredmillis,
+                                               .redirects = one->redirects,
+                                               .client_errors = one->clienterrors,
+                                               .is_resumed = true,
                                                .last_ms = one->lastrequestmillis,
                                                .gap_since_ms = one->lastrequestmillis - one->presentgapmillis,
                                                .is_in_gap = one->has_presentgapmillis};
@@ -426,11 +452,28 @@ void run_error(run_t *r, const char *source, const char *message) {
 
 void run_requested(run_t *r, size_t check, const url_result_t *result) {
     run_address_t *address = &r->addresses[check];
+    address->sent_ms = result->began_ms;
+    if (result->is_answered) address->answered_ms = result->began_ms;
+    if (r->phase == RUN_PREPARE && address->monitor.needs_success && result->is_whole &&
+        url_result_is_redirect(result))
+        address->redirect = arena_printf(
+            &r->arena, "%s redirects to \"%s\" (status %d), but only a status of 2xx meets a demand; "
+            "use the address that serves the page", r->spec->spec->steadystate[check]->address,
+            result->location, result->code);
     if (r->phase == RUN_PREPARE || result->began_ms < r->began_ms) return;
+    address->sum.redirects += result->is_available && url_result_is_redirect(result);
+    address->sum.client_errors += result->is_available && result->code / 100 == 4;
     availability_add(&address->sum, result->began_ms - r->began_ms, result->is_available);
     if (result->is_answered || result->began_ms - address->error_ms < ERROR_EVERY_MS) return;
+    CLEANUP(arena_done) arena_t scratch = {0};
     address->error_ms = result->began_ms;
-    run_error(r, r->spec->spec->steadystate[check]->address, "no answer");
+    run_error(r, r->spec->spec->steadystate[check]->address,
+              result->is_whole ? arena_printf(&scratch, "status %d", result->code) : "no answer");
+}
+
+bool run_is_answering(const run_t *r, size_t check) {
+    const run_address_t *address = &r->addresses[check];
+    return address->answered_ms && address->sent_ms - address->answered_ms <= RUN_STEADY_WITHIN_MS;
 }
 
 void run_fail(run_t *r, const char *message) {
@@ -479,14 +522,12 @@ static void add_invariants(const run_t *r, arena_t *arena, Experiments__Experime
     add_invariant(CROWD_INVARIANT, &r->crowded, arena, s);
 }
 
-// Returns NULL for a hit that went as the spec says.
-static const char *describe_hit(const run_t *r, const hit_t *hit, arena_t *arena) {
+const char *run_describe_hit(const run_t *r, const hit_t *hit, arena_t *arena) {
     const int64_t for_ms = duration_ms(fault_of(r, hit->number)->for_);
     const int64_t asked_ms = for_ms ? for_ms : EXPERIMENT_FOR_DEFAULT_MS;
-    if (!was_made(hit)) return hit->message ? hit->message : HIT_OPEN;
-    if (hit->outcome == HIT_CUT_SHORT)
-        return arena_printf(arena, "ended after %.1f s of %g s: it was cleared, or lost with its process",
-                            (double)(hit->end_ms - hit->set_ms) / 1000, (double)hit->for_ms / 1000);
+    if (!hit_was_made(hit)) return hit->message ? hit->message : HIT_OPEN;
+    if (hit->early_end) return hit->early_end;
+    if (hit->outcome == HIT_CUT_SHORT) return describe_end(arena, hit, CLEARED);
     if (hit->lasts && hit->for_ms < asked_ms)
         return arena_printf(arena, EXPERIMENT_SHORTENED " from %g s to %g s, %s", (double)asked_ms / 1000,
                             (double)hit->for_ms / 1000,
@@ -510,12 +551,12 @@ static void add_hits(const run_t *r, arena_t *arena, Experiments__ExperimentStat
         one->atmillis = hit->at_ms;
         one->has_detectedmillis = hit->detected_ms >= 0;
         one->detectedmillis = hit->detected_ms;
-        one->has_recoveredmillis = was_made(hit) && hit->recovered_ms >= 0;
+        one->has_recoveredmillis = hit_was_made(hit) && hit->recovered_ms >= 0;
         one->recoveredmillis = hit->recovered_ms;
         one->outcome = outcome_names[hit->outcome];
-        one->has_endmillis = was_made(hit);
+        one->has_endmillis = hit_was_made(hit);
         one->endmillis = hit->end_ms - r->began_ms;
-        one->message = describe_hit(r, hit, arena);
+        one->message = run_describe_hit(r, hit, arena);
         s->faults[s->n_faults++] = one;
     }
 }
@@ -586,10 +627,8 @@ static void add_components(const run_t *r, arena_t *arena, Experiments__Experime
         if (names[i]) s->components[s->n_components++] = sum_component(r, i, names, arena);
 }
 
-// Returns the first demand that is missed, or NULL.
-static const char *add_availability(const run_t *r, arena_t *arena, Experiments__ExperimentStatus *s) {
+static void add_availability(const run_t *r, arena_t *arena, Experiments__ExperimentStatus *s) {
     const Experiments__ExperimentSpec *spec = r->spec->spec;
-    const char *missed = NULL;
     s->availability = ARENA_ARRAY(arena, Experiments__ExperimentAvailability *, spec->n_steadystate + 1);
     for (size_t i = 0; i < spec->n_steadystate; i++) {
         const availability_t *sum = &r->addresses[i].sum;
@@ -603,28 +642,16 @@ static const char *add_availability(const run_t *r, arena_t *arena, Experiments_
         one->longestgapmillis = sum->longest_gap_ms;
         one->has_unmeasuredmillis = sum->unmeasured_ms;
         one->unmeasuredmillis = sum->unmeasured_ms;
+        one->has_redirects = sum->redirects;
+        one->redirects = sum->redirects;
+        one->has_clienterrors = sum->client_errors;
+        one->clienterrors = sum->client_errors;
         one->has_lastrequestmillis = true;
         one->lastrequestmillis = sum->last_ms;
         one->has_presentgapmillis = sum->is_in_gap;
         one->presentgapmillis = sum->last_ms - sum->gap_since_ms;
         s->availability[s->n_availability++] = one;
-        if (!missed) missed = availability_judge(sum, spec->steadystate[i], arena);
     }
-    return missed;
-}
-
-static bool has_made_fault_of(const run_t *r, const hit_t *hit) {
-    for (const hit_t *other = r->hits.at; other < r->hits.at + r->hits.len; other++)
-        if (was_made(other) && fault_of(r, other->number) == fault_of(r, hit->number)) return true;
-    return false;
-}
-
-// Returns why the first such hit forbids the verdict Passed, or NULL.
-static const char *find_failed_hit(const run_t *r, arena_t *arena) {
-    for (const hit_t *hit = r->hits.at; hit < r->hits.at + r->hits.len; hit++)
-        if (hit->outcome != HIT_MADE && !(hit->outcome == HIT_NO_TARGET && has_made_fault_of(r, hit)))
-            return arena_printf(arena, "fault %s: %s: %s", hit->name, hit->target, describe_hit(r, hit, arena));
-    return NULL;
 }
 
 Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {
@@ -634,12 +661,11 @@ Experiments__ExperimentStatus *run_status(const run_t *r, arena_t *arena) {
     s->phase = phases[r->phase];
     s->message = r->failed;
     if (r->started_wall_ms) s->starttime = time_new(arena, r->started_wall_ms);
-    const char *missed = add_availability(r, arena, s);
+    s->has_observedgeneration = true;
+    s->observedgeneration = r->spec->metadata->generation;
+    add_availability(r, arena, s);
     if (r->phase == RUN_OVER) {
-        if (!s->message) s->message = run_broken(r, arena);
-        if (!s->message) s->message = missed;
-        if (!s->message) s->message = find_failed_hit(r, arena);
-        if (!s->message) s->message = ledger_unchecked(&r->ledger, arena);
+        s->message = verdict_find_failure(r, arena);
         s->verdict = s->message ? "Failed" : "Passed";
         s->completiontime = time_new(arena, r->ended_wall_ms);
     }

@@ -2,6 +2,7 @@
 #pragma once
 #include "actors/chaos/availability.h"
 #include "actors/chaos/crowd.h"
+#include "runtime/api/helpers/troupe/pod_holdings.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/chaos/pod_strikes.h"
 #include "runtime/client/chaos/url_monitor.h"
@@ -9,16 +10,18 @@
 enum {
     RUN_ERRORS_MAX = 16,
     RUN_HITS_MAX = 4096, // the status lists them
+    RUN_STEADY_WITHIN_MS = 1500, // an answer this old is still one
 };
 // What a strike's record says until its order is answered; if that never is, a successor finds it.
 #define HIT_OPEN "its outcome is unknown"
 
 typedef enum { RUN_PREPARE, RUN_FAULTS, RUN_RECOVER, RUN_OVER } run_phase_t;
 
-// A run passes only if each hit is HIT_MADE. So every path that records nothing fails it.
+// verdict.h says which of these pass. Every path that records nothing fails the run.
 typedef enum {
     HIT_UNKNOWN,   // nothing has confirmed it
     HIT_MADE,      // its order was answered, or its effect was seen
+    HIT_RESTARTED, // a pause that has ended early, because a probe has restarted the container
     HIT_CUT_SHORT, // it was made, and has ended before its time
     HIT_NO_TARGET, // that was gone when the order came. It passes if its fault has made another hit
     HIT_NOT_MADE,
@@ -31,6 +34,8 @@ typedef struct {
     char *process;                // owned; that was given the order; NULL: all were
     char *watched;                // owned; the address whose death and return tell; NULL: none
     char *message;                // owned; what went wrong setting it; NULL: nothing
+    char *early_end;              // owned; how it has ended with a pod; NULL: it has not
+    const char *holdings;         // of a lasting fault of a pod (pod_holdings.h); the arena's
     blob_t *order;                // owned; its strike's Inject, until sent; NULL: another has it.
                                   // For a pod it holds its PodExec, or for a kill its UID and a NUL.
     uint64_t stream;              // of a pod's order
@@ -64,10 +69,14 @@ typedef struct {
     url_monitor_t monitor; // `ip` NULL: the check has another type
     availability_t sum;
     int64_t error_ms; // when its last error was counted
+    // These are times of sending. Results come in that order, so all earlier requests have one.
+    int64_t sent_ms, answered_ms; // the latest request with a result; with a good one. 0: none
+    const char *redirect;         // why a demand cannot be measured here; the arena's; or NULL
 } run_address_t;
 
 typedef struct {
     Experiments__Experiment *spec; // as it was when it began; the arena's
+    const char *id;                // its name, and its generation after the first; the arena's
     arena_t arena;
     schedule_t schedule;
     ledger_t ledger;
@@ -75,6 +84,7 @@ typedef struct {
     finding_t crowded; // the crowd's
     run_phase_t phase;
     int64_t began_ms, phase_ms, started_wall_ms;
+    int64_t unrecovered_ms; // when the recovery was last seen to lack something
     size_t next; // strike
     VEC(hit_t) hits;
     size_t outcomes; // grows with each change of a hit's outcome
@@ -106,6 +116,8 @@ void run_refused(run_t *r, size_t first, const char *process, err_t err, const c
 // Records the outcome of the order for one pod. `why` is NULL if it was made.
 void run_ended_for_pod(run_t *r, size_t hit, hit_outcome_t outcome, const char *why, int64_t now_ms);
 void run_pod_deleted(run_t *r, const char *key); // confirms a kill whose answer is lost
+// Ends a fault that is on, because a pod has lost what the fault needs.
+void run_lost_holding(run_t *r, hit_t *hit, const holding_loss_t *loss, int64_t now_ms);
 // Takes the faults that are on. They confirm hits, and one that two lists in a row lack has ended.
 void run_faults_listed(run_t *r, const Actor__Faults *on, int64_t asked_ms, int64_t now_ms);
 // Returns true while a hit has not had its time, or may still be confirmed.
@@ -130,6 +142,11 @@ void run_cleared(run_t *r, int64_t now_ms);
 void run_steady(run_t *r, int64_t as_of_ms, int64_t now_ms);
 void run_error(run_t *r, const char *source, const char *message);
 void run_requested(run_t *r, size_t check, const url_result_t *result);
+// Returns false if the address of this check does not answer, by its results so far.
+bool run_is_answering(const run_t *r, size_t check);
+// Returns NULL for a hit that went as the spec says.
+const char *run_describe_hit(const run_t *r, const hit_t *hit, arena_t *arena);
+bool hit_was_made(const hit_t *hit);
 void run_fail(run_t *r, const char *message); // the first reason stays
 bool run_has_healed(const run_t *r, const char **ret_who);
 // The first invariant that is broken, as "NAME: how", in the arena; NULL: all hold.

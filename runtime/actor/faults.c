@@ -63,6 +63,7 @@ static kept_t keep(const Actor__FaultRule *r, int64_t now_us) {
     k.rule.to = str_dup(or_empty(r->to));
     k.rule.type = str_dup(or_empty(r->type));
     k.rule.target = str_dup(or_empty(r->target));
+    k.rule.object = str_dup(or_empty(r->object));
     k.rule.process = k.rule.host = ""; // whoever lists it says where
     return k;
 }
@@ -73,6 +74,7 @@ static void kept_done(kept_t *k) {
     free((char *)k->rule.to);
     free((char *)k->rule.type);
     free((char *)k->rule.target);
+    free((char *)k->rule.object);
 }
 
 void faults_destroy(faults_t **faults) {
@@ -165,6 +167,7 @@ void faults_list(faults_t *f, int64_t now_us, arena_t *arena, Actor__Faults *ret
         r->to = arena_strdup(arena, r->to);
         r->type = arena_strdup(arena, r->type);
         r->target = arena_strdup(arena, r->target);
+        r->object = arena_strdup(arena, r->object);
         r->for_ms = k->until_us < INT64_MAX ? (uint32_t)((k->until_us - now_us + 999) / 1000) : 0;
         ret_faults->rules[ret_faults->n_rules++] = r;
     }

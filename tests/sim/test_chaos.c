@@ -125,6 +125,37 @@ Test(chaos, a_finished_experiment_of_an_older_version_gets_its_stamp)
     ASSERT_NO_LEAKS();
 }
 
+Test(chaos, a_changed_spec_starts_a_new_run)
+{
+    theatre_t t;
+    open_theatre(&t, 2);
+    const char *good = EXPERIMENT("{name: a, action: kill, targets: [scheduler], at: 1s}");
+    cr_assert_str_eq(rig_apply(t.rig, good), "CREATED");
+    rig_run(t.rig, 3000);
+    cr_assert_str_eq(rig_apply(t.rig, EXPERIMENT("{name: b, action: kill, targets: [gateway]}")),
+                     "CONFIGURED");
+    rig_run(t.rig, 20 * 1000);
+    cr_expect_str_eq(field(&t, "status.message"), "fault b: no actor matches \"gateway\"");
+    cr_assert_str_eq(rig_apply(t.rig, good), "CONFIGURED");
+    cr_expect_str_eq(field(&t, "status.verdict"), "", "the old verdict ends with its spec");
+    rig_run(t.rig, 20 * 1000);
+    cr_expect_str_eq(rig_apply(t.rig, good), "UNCHANGED");
+    cr_expect_str_eq(field(&t, "status.verdict"), "Passed", "%s", field(&t, "status.message"));
+    cr_expect_str_eq(field(&t, "status.observedGeneration"), "3");
+    close_theatre(&t);
+    ASSERT_NO_LEAKS();
+}
+
+Test(chaos, a_copy_without_its_stamp_does_not_keep_the_verdict)
+{
+    theatre_t t;
+    open_theatre(&t, 1);
+    run(&t, EXPERIMENT_ANNOTATED("", "phase: Completed, verdict: Passed, observedGeneration: 1"));
+    cr_expect_str_eq(field(&t, "status.faults[0].target"), "scheduler/m1");
+    close_theatre(&t);
+    ASSERT_NO_LEAKS();
+}
+
 Test(chaos, a_successor_carries_an_experiment_on)
 {
     theatre_t t;

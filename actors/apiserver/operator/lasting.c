@@ -1,6 +1,7 @@
 #include "actors/apiserver/operator/lasting.h"
 #include "actors/apiserver/server/server.h"
 #include "runtime/actor/faults.h"
+#include "runtime/api/helpers/troupe/pod_holdings.h"
 
 #define SYSTEM "system/"
 
@@ -136,7 +137,27 @@ static void on_timer(actor_t *me, uint64_t id) {
     }
 }
 
+static const Core__Pod *find_pod(void *arg, const char *key) {
+    const cached_t *pod = cache_get(&((const server_t *)actor_state(arg))->cache, &pod_kind, key);
+    return pod ? cached_object(actor_arena(arg), pod) : NULL;
+}
+
+// A node cannot read the pods of other nodes, so it does not see when a peer has ended.
+static void clear_outdated(actor_t *me, const char *system, const Actor__Faults *on) {
+    const server_t *server = actor_state(me);
+    const holding_pods_t pods = {.find = find_pod, .arg = me, .revision = server->cache.revision};
+    Actor__ClearFaults clear = ACTOR__CLEAR_FAULTS__INIT;
+    holding_loss_t loss;
+    clear.names = ARENA_ARRAY(actor_arena(me), const char *, on->n_rules + 1);
+    for (size_t i = 0; i < on->n_rules; i++)
+        if (on->rules[i]->kind == ACTOR__FAULT_RULE__KIND__POD &&
+            pod_holdings_find_loss(actor_arena(me), on->rules[i]->object, &pods, &loss))
+            clear.names[clear.n_names++] = on->rules[i]->name;
+    if (clear.n_names) actor_tell(me, system, &clear.base);
+}
+
 void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *on) {
+    if (((const server_t *)actor_state(me))->first_objects_done) clear_outdated(me, msg->from, on);
     if (!msg->principal && ((const server_t *)actor_state(me))->args.restarts_when_cut_off)
         note_own_faults(me, msg->from, on);
     const lasting_t *s = module_state(me, MODULE_LASTING);

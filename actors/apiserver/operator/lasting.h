@@ -10,6 +10,7 @@
 #include "troupe/chaos.pb-c.h"
 
 void lasting_note(actor_t *me, const Chaos__Order *order);
+// Also clears the faults of pods that have lost an address or a container (pod_holdings.h).
 void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *on);
 // They are over: here, and at the other API servers unless one of them says so.
 void lasting_on_clear(actor_t *me, const message_t *msg, const Actor__ClearFaults *clear);

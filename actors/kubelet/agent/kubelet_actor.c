@@ -88,7 +88,6 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     actor_monitor(me, self->runtime_address);
     informers_start(&self->informers, me);
     modules_start(me);
-    if (!self->args.simulated) kubelet_list_pod_faults(me);
     return ERR_OK;
 }
 

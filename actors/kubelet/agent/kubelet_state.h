@@ -48,6 +48,7 @@
     ROW(LOGS, kubelet_logs_module)          \
     ROW(PRESSURE, kubelet_pressure_module)  \
     ROW(IMAGES, kubelet_images_module)      \
+    ROW(FAULTS, kubelet_pod_faults_module)  \
     ROW(USAGE, kubelet_usage_module)
 
 enum { MODULE_NONE, MODULES(MODULE_ID) MODULES_END };
@@ -361,7 +362,6 @@ void kubelet_on_upgrade_step(actor_t *me, const message_t *msg, const void *body
 void kubelet_on_step(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_step_input(actor_t *me, const message_t *msg, const void *body);
 void kubelet_on_exec_input(actor_t *me, const message_t *msg, const void *body);
-void kubelet_list_pod_faults(actor_t *me); // those that began before this start
 void kubelet_end_pod_faults(actor_t *me);
 void kubelet_on_clear_faults(actor_t *me, const message_t *msg, const void *body);
 void kubelet_stream_container_ended(actor_t *me, const Node__ContainerChange *deleted);

@@ -5,7 +5,7 @@
 
 enum { PER_MILLE = 1000, PEERS_MAX = 1000 };
 
-#define REMOVE_FILES "rm -f \"$0\" \"$0" FAULT_SCRIPT_RULE "\""
+#define REMOVE_FILES "rm -f \"$0\" \"$0\".*"
 
 typedef struct {
     const char *begin, *end; // shell commands
@@ -71,11 +71,12 @@ static fault_commands_t lose_packets(arena_t *arena, const Api__PodFault *fault)
     " && read -r stat < /proc/$p/stat || continue; [ -d \"$1\" ] && break 2; "         \
     "case $pass:${stat##*) } in 1:* | $pass:T*) kill -CONT $p; found=1;; esac; "       \
     "done; [ \"$found\" ] || break; sleep 0.2; done"
+#define PAUSE_ENTRY "\"$1/${0##*/}\""
 // Each pause has an entry in the pod's folder, and only the last one can remove that folder.
 // A second pass finds the processes that were started during the first.
-static const fault_commands_t freeze = {.begin =
-                                            "mkdir -p \"$1/$$\" && { " STOP_ALL "; " STOP_ALL "; }",
-                                        .end = "rmdir \"$1/$$\" \"$1\" && " CONTINUE_ALL};
+static const fault_commands_t freeze = {.begin = "mkdir -p " PAUSE_ENTRY " && { " STOP_ALL
+                                                 "; " STOP_ALL "; }",
+                                        .end = "rmdir " PAUSE_ENTRY " \"$1\"; " CONTINUE_ALL};
 
 static fault_commands_t delay_packets(arena_t *arena, const Api__PodFault *fault) {
     return (fault_commands_t){
@@ -88,19 +89,28 @@ static fault_commands_t delay_packets(arena_t *arena, const Api__PodFault *fault
         .end = "tc qdisc delete dev eth0 root netem"};
 }
 
+// Both are NULL if pods have no such fault.
+static fault_commands_t commands_of(arena_t *arena, const Api__PodFault *fault) {
+    if (streq(fault->action, "partition") || streq(fault->action, "drop"))
+        return lose_packets(arena, fault);
+    if (streq(fault->action, "pause")) return freeze;
+    return streq(fault->action, "delay") ? delay_packets(arena, fault) : (fault_commands_t){0};
+}
+
+void fault_script_print_end(text_t *out, const char *name, const char *action) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *end = commands_of(&arena, &(Api__PodFault){.name = name, .action = action}).end;
+    text_addf(out, "trap '' TERM HUP\n{ %s; " REMOVE_FILES "; } > /dev/null 2>&1 &\n",
+              end ? end : "true");
+}
+
 err_t fault_script_print(text_t *out, const Api__PodFault *fault, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    fault_commands_t commands;
     if (!fault->for_ms || fault->for_ms > FAULT_FOR_MAX_MS || fault->n_peers > PEERS_MAX)
         return why_set(why, ERR_BAD_REQUEST, "a fault lasts up to an hour, and has up to %d peers",
                        PEERS_MAX);
-    if (streq(fault->action, "partition") || streq(fault->action, "drop"))
-        commands = lose_packets(&arena, fault);
-    else if (streq(fault->action, "pause"))
-        commands = freeze;
-    else if (streq(fault->action, "delay"))
-        commands = delay_packets(&arena, fault);
-    else
+    const fault_commands_t commands = commands_of(&arena, fault);
+    if (!commands.begin)
         return why_set(why, ERR_BAD_REQUEST, "pods have no fault \"%.50s\"", fault->action);
     text_addf(out,
               "trap '' TERM HUP\n{ %s\n} || { " REMOVE_FILES "; exit 1; }\n"

@@ -404,6 +404,8 @@ static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
         if (has_prefix(or_empty(f->message), EXPERIMENT_SHORTENED) &&
             (!i || f->number != s->faults[i - 1]->number))
             printf("  warning: fault %s was %s\n", f->name, f->message);
+        if (streq(or_empty(f->outcome), EXPERIMENT_RESTARTED))
+            printf("  warning: fault %s: %s: %s\n", f->name, f->target, or_empty(f->message));
     }
     printf("\n%-26s %-11s %8s  %s\n", "INVARIANT", "HOLDS", "CHECKED", "MESSAGE");
     for (size_t i = 0; i < s->n_invariants; i++) {

@@ -48,6 +48,7 @@ err_t ui_url_set(actor_t *me, const char *url, why_t *why) {
     if (experiment_read_address(&self->arena, url, &m->address, why))
         return why_wrap(why, ERR_BAD_REQUEST, "the URL");
     m->host = m->address.authority;
+    m->needs_success = true;
     m->ip = "127.0.0.1"; // as in a browser, which also knows the names below localhost
     const err_t err = has_suffix(m->address.url.host, ".localhost")
                           ? ERR_OK
@@ -81,6 +82,7 @@ static void settle(actor_t *me) {
     for (url_result_t r; url_monitor_next(&self->monitor, &r);) {
         const char *error = r.is_available  ? ""
                             : r.is_answered ? "the answer was late"
+                            : *r.location   ? arena_printf(arena, "redirect to %s", r.location)
                             : r.is_whole    ? arena_printf(arena, "status %d", r.code)
                             : r.code        ? "the answer was not complete"
                                             : "no answer";

@@ -2,10 +2,11 @@
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/troupe/experiment.h"
+#include "runtime/api/helpers/troupe/pod_holdings.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
 
-enum { PER_MILLE = 1000, ADDRESSES_PER_POD = 2 };
+enum { PER_MILLE = 1000 };
 
 typedef struct {
     const Core__Pod *at[POD_STRIKES_MAX];
@@ -60,15 +61,6 @@ static err_t check_own_network(const pod_side_t *side, why_t *why) {
     return ERR_OK;
 }
 
-static void add_peers(arena_t *arena, const pod_side_t *peers, Api__PodFault *fault) {
-    fault->peers = ARENA_ARRAY(arena, const char *, ADDRESSES_PER_POD * peers->len);
-    for (size_t i = 0; i < peers->len; i++) {
-        const Core__PodStatus *status = peers->at[i]->status;
-        for (size_t k = 0; k < status->n_podips && k < ADDRESSES_PER_POD; k++)
-            fault->peers[fault->n_peers++] = or_empty(status->podips[k]->ip);
-    }
-}
-
 // `peers` NULL: the fault is for all packets.
 static void add_strikes(arena_t *arena, const pod_strikes_view_t *view, const pod_side_t *side,
                         const pod_side_t *peers, pod_strikes_t *strikes) {
@@ -89,7 +81,8 @@ static void add_strikes(arena_t *arena, const pod_strikes_view_t *view, const po
         fault->delay_ms = rule->delay_ms;
         fault->jitter_ms = rule->jitter_ms;
         fault->has_peers = peers != NULL;
-        if (peers) add_peers(arena, peers, fault);
+        pod_holdings_add(arena, strike->pod, peers ? peers->at : NULL, peers ? peers->len : 0,
+                         fault);
         order->namespace_ = strike->pod->metadata->namespace_;
         order->pod = strike->pod->metadata->name;
         order->fault = fault;

@@ -13,16 +13,26 @@ static void close_request(url_request_t *r, actor_t *me) {
     http_client_done(&r->http);
 }
 
+static bool is_good_code(const url_monitor_t *self, int code) {
+    if (self->needs_success) return code / 100 == 2;
+    return code < (self->address.is_bare ? CODE_SERVER_ERROR : CODE_CLIENT_ERROR);
+}
+
+// The text reaches a terminal and a status, so it keeps only visible ASCII.
+static void copy_location(const char *location, url_result_t *result) {
+    for (size_t i = 0; location[i] && i + 1 < sizeof result->location; i++)
+        result->location[i] = location[i] > ' ' && location[i] <= '~' ? location[i] : '?';
+}
+
 static void finish(url_monitor_t *self, actor_t *me, url_request_t *r) {
     url_result_t *result = &r->result;
     result->ended_ms = actor_now_ms(me);
     result->code = r->http.reply.early_code;
-    result->is_answered =
-        result->is_whole &&
-        result->code < (self->address.is_bare ? CODE_SERVER_ERROR : CODE_CLIENT_ERROR);
+    result->is_answered = result->is_whole && is_good_code(self, result->code);
     result->is_available =
         result->is_answered && result->ended_ms - result->began_ms < URL_MONITOR_SLOW_MS;
-    if (result->is_answered) self->answered_ms = result->ended_ms;
+    if (result->is_whole && url_result_is_redirect(result))
+        copy_location(or_empty(http_reply_header(&r->http.reply, "Location")), result);
     close_request(r, me);
 }
 
@@ -80,10 +90,6 @@ bool url_monitor_next(url_monitor_t *self, url_result_t *ret_result) {
     self->first = (self->first + 1) % URL_MONITOR_REQUESTS;
     self->len--;
     return true;
-}
-
-int64_t url_monitor_waits_since(const url_monitor_t *self) {
-    return self->len ? request_at(self, 0)->result.began_ms : INT64_MAX;
 }
 
 void url_monitor_stop(url_monitor_t *self, actor_t *me) {

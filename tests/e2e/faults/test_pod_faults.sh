@@ -52,12 +52,29 @@ soon "a long fault is listed again after a kill" shows 'pause .*pods/default/web
 await 20 shows 'pause .*pods/default/web-0' ctl chaos list
 ctl chaos clear > /dev/null
 soon "and can be ended" reaches other-0 web
+kill_helpers() { # the shells that end the faults, and their children
+    local fd
+    for fd in /proc/[0-9]*/fd/4; do
+        if [[ $(readlink "$fd") = "$WORK/w1/run/faults/"* ]]; then kill -KILL "$(cut -d/ -f3 <<< "$fd")" 2> /dev/null || true; fi
+    done
+}
+for fault in pause partition; do
+    ctl chaos $fault pods/default/app=web --for=1h > /dev/null
+    kill_helpers
+    soon "the kubelet ends a $fault whose helper is killed" reaches other-0 web
+    soon "and no longer lists it" has_no_faults
+done
 soon "nothing is left of the faults" prints_no_line . on w1 ls "$WORK/w1/run/faults"
 uids() { ctl get pods -l "app=$1" -o jsonpath='{.items[*].metadata.uid}' | tr ' ' '\n'; }
 before=$(uids db)
 ctl chaos kill 'pods/default/db-*' > /dev/null
 has_one_left() { [ "$(uids db | grep -cxF "$before")" = 1 ] && [ "$(uids db | wc -w)" = 2 ]; }
 soon "a pattern hits one pod" has_one_left
+await 60 ctl rollout status statefulset/db
+ctl chaos partition pods/default/app=web:pods/default/app=db --for=1h > /dev/null
+ctl delete pod -l app=db > /dev/null
+soon "a cut ends with its peers, whose addresses other pods may get" has_no_faults
+await 60 ctl rollout status statefulset/db
 check_text "a fault that pods lack is refused" 'the actions for pods are' "$(ctl chaos skew pods/default/app=web 2>&1)"
 check_text "so is a selector without pods" 'no running pod matches' "$(ctl chaos kill pods/default/app=none 2>&1)"
 if ! said=$(ctl chaos delay pods/default/app=web --delay=300ms --for=1s 2>&1); then
@@ -66,7 +83,7 @@ fi
 
 # ---- experiments --------------------------------------------------------------------------------------------------
 url=http://$(ctl get service web -o jsonpath='{.spec.clusterIP}')/hostname
-create() { ctl create -f - 2>&1 <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: $1}, spec: {duration: 5s, $2}}"; } # NAME SPEC
+create() { ctl create -f - 2>&1 <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: $1}, spec: {$([[ $2 = duration:* ]] || echo 'duration: 5s,') $2}}"; } # NAME SPEC
 report() { create "$@" > /dev/null; ctl wait "experiment/$1" --for=jsonpath='{.status.phase}'=Completed --timeout="$(limit_s 60)s" > /dev/null; ctl chaos report "$1" | tr '\n' ' '; }
 frozen="faults: [{action: pause, targets: [pods/default/app=web], at: 500ms, for: 4s}]"
 check_text "a verdict has the availability beside it" "Passed \($url: [1-6][0-9]\.[0-9] % available, longest gap [2-9]\.[0-9] s\)" \
@@ -82,6 +99,23 @@ check_text "a fault that the duration shortens has a warning" 'Passed .*warning:
 create cleared 'faults: [{action: pause, targets: [pods/default/app=web]}]' > /dev/null
 await 20 shows 'pause .*pods/default/web-1' ctl chaos list; ctl chaos clear > /dev/null
 check_text "one that is cleared fails it" 'Failed .*ended after [0-9.]+ s of 5 s' "$(report cleared '')"
+create replaced 'faults: [{action: partition, targets: ["pods/default/app=web:pods/default/app=other"]}]' > /dev/null
+await 20 shows 'partition .*pods/default/other-1' ctl chaos list; ctl delete pod other-1 > /dev/null
+check_text "so does one whose peer is replaced" 'Failed .*ended after .*the pod default/other-1 has' "$(report replaced '')"
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: v1, kind: Pod, metadata: {name: live}, spec: {terminationGracePeriodSeconds: 1, containers: [{name: c, image: busybox, command: [httpd, -f, -h, /etc],
+ livenessProbe: {httpGet: {port: 80, path: /hostname}, periodSeconds: 1, failureThreshold: 1, initialDelaySeconds: 1}}]}}
+Y
+await 30 ctl wait pod/live --for=condition=Ready
+create live 'duration: 9s, faults: [{action: pause, targets: [pods/default/live], for: 9s}]' > /dev/null
+check_text "a restart by a probe passes, and is named" 'Passed .*warning: fault pause: pods/default/live: ended after .*container c was restarted' "$(report live '')"
+ctl exec live -- mkdir /etc/folder
+folder="type: HTTP, address: 'http://$(ctl get pod live -o jsonpath='{.status.podIP}')/folder'"
+check_text "a redirect meets no demand" 'Failed .*redirects to "/folder/"' "$(report redirect "steadyState: [{$folder, maxGap: 1s}]")"
+check_text "without one it is named" 'Passed .*redirects count as available' "$(report redirects "duration: 1s, steadyState: [{$folder}]")"
+ctl delete pod live --wait=false > /dev/null
+check_text "too many strikes get a warning" 'Warning: .*more than 256 times' "$(create many 'faults: [{action: kill, targets: [scheduler], every: 10ms}]')"
+check_text "and fail at once" 'Failed .*more than 256 times' "$(report many '')"
 ctl apply -f - > /dev/null << 'Y'
 {apiVersion: v1, kind: Pod, metadata: {name: half}, spec: {terminationGracePeriodSeconds: 0, containers: [{name: down, image: busybox, command: ["false"]},
  {name: c, image: busybox, command: [nc, -ll, -p, "80", -e, sh, -c, 'read -r _ path _; while read -r line && [ ${#line} -gt 1 ]; do :; done;

@@ -48,8 +48,10 @@ function timeline(experiment) {
 }
 
 /** @param {Availability} one */
-const describeAvailability = ({ address, requests = 0, failures = 0, longestGapMillis = 0, unmeasuredMillis = 0 }) =>
+const describeAvailability = ({ address, requests = 0, failures = 0, longestGapMillis = 0, unmeasuredMillis = 0, redirects = 0, clientErrors = 0 }) =>
     `${address}: ${percent(requests - failures, requests)} available, longest gap ${(longestGapMillis / 1000).toFixed(1)} s`
+    + (redirects ? `; ${redirects} redirects count as available` : '')
+    + (clientErrors ? `; ${clientErrors} answers with a status of 4xx count as available` : '')
     + (unmeasuredMillis ? `; no master has measured ${(unmeasuredMillis / 1000).toFixed(1)} s, which count as failed` : '');
 
 /** @param {ExperimentRow} experiment */

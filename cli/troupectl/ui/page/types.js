@@ -42,7 +42,8 @@
  *            nextStep: string}} Problem
  * @typedef {{at: number, ms: number, server: string, error: string}} Probe
  * @typedef {{at: number, ms: number, error: string}} Visit A request to the user's URL, sent `at` that time.
- * @typedef {{address: string, requests?: number, failures?: number, longestGapMillis?: number, unmeasuredMillis?: number}} Availability
+ * @typedef {{address: string, requests?: number, failures?: number, longestGapMillis?: number, unmeasuredMillis?: number,
+ *            redirects?: number, clientErrors?: number}} Availability
  *
  * @typedef {{name: string, action: string, target: string, atMillis?: number, detectedMillis?: number,
  *            endMillis?: number, outcome?: string, recoveredMillis?: number, message?: string}} Strike

@@ -1,9 +1,42 @@
 #include "runtime/api/helpers/troupe/experiment.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/text.h"
+#include "runtime/format/duration.h"
 #include "runtime/format/number.h"
 #include <math.h>
 #include <strings.h>
+
+static int64_t read_ms(const char *text) {
+    int64_t nanos;
+    return is_empty(text) || duration_parse(text, strlen(text), &nanos) ? 0 : nanos / 1000000;
+}
+
+int64_t experiment_strike_ms(const Experiments__ExperimentSpec *spec, size_t fault, int64_t turn) {
+    const Experiments__ExperimentFault *f = spec->faults[fault];
+    const int64_t every_ms = read_ms(f->every), facts[] = {spec->seed, (int64_t)fault, turn};
+    if (turn && (is_empty(f->every) || every_ms < 0)) return -1;
+    const uint64_t late_ms =
+        turn ? hash_fnv64a(facts, sizeof facts) % (uint64_t)(every_ms / 4 + 1) : 0;
+    const int64_t at_ms = read_ms(f->at) + turn * every_ms + (int64_t)late_ms;
+    return at_ms < read_ms(spec->duration) ? at_ms : -1;
+}
+
+const char *experiment_check_strikes(arena_t *arena, const Experiments__ExperimentSpec *spec) {
+    size_t strikes = 0;
+    for (size_t i = 0; i < spec->n_faults; i++)
+        for (int64_t turn = 0; experiment_strike_ms(spec, i, turn) >= 0; turn++)
+            if (++strikes > EXPERIMENT_STRIKES_MAX)
+                return arena_printf(arena,
+                                    "the faults would strike more than %d times, which is the "
+                                    "limit; raise `every`, or shorten `duration`",
+                                    EXPERIMENT_STRIKES_MAX);
+    return NULL;
+}
+
+bool experiment_has_demands(const Experiments__ExperimentCheck *check) {
+    return check->has_minavailability || !is_empty(check->maxgap);
+}
 
 static err_t read_side(arena_t *arena, char *text, experiment_pods_t *side, why_t *why) {
     char *rest = has_prefix(text, EXPERIMENT_PODS) ? text + strlen(EXPERIMENT_PODS) : NULL;
@@ -61,6 +94,11 @@ const char *experiment_print_availability(arena_t *arena,
         text_addf(&out, "%s%s: %.1f %% available, longest gap %.1f s", out.len ? "; " : "",
                   or_empty(one->address), floor(1000 * good / (double)one->requests) / 10,
                   (double)one->longestgapmillis / 1000);
+        if (one->redirects > 0)
+            text_addf(&out, "; %lld redirects count as available", (long long)one->redirects);
+        if (one->clienterrors > 0)
+            text_addf(&out, "; %lld answers with a status of 4xx count as available",
+                      (long long)one->clienterrors);
         if (one->unmeasuredmillis > 0)
             text_addf(&out, "; no master has measured %.1f s, which count as failed",
                       (double)one->unmeasuredmillis / 1000);

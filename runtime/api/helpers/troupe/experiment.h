@@ -10,7 +10,20 @@
 // Begins the message of a strike whose fault asks for more time than it can have.
 #define EXPERIMENT_SHORTENED "shortened"
 
-enum { EXPERIMENT_FOR_DEFAULT_MS = 5000 }; // of a fault that lasts
+// The outcome of a pause that a probe has ended. It passes, with a warning.
+#define EXPERIMENT_RESTARTED "Restarted"
+
+enum {
+    EXPERIMENT_FOR_DEFAULT_MS = 5000, // of a fault that lasts
+    EXPERIMENT_STRIKES_MAX = 256,
+};
+
+// Returns when a fault strikes for the time `turn`, from 0; -1: it has no such strike. A repetition
+// comes up to a quarter of its period late, as the seed says.
+int64_t experiment_strike_ms(const Experiments__ExperimentSpec *spec, size_t fault, int64_t turn);
+// Returns a message in the arena if the spec plans more than EXPERIMENT_STRIKES_MAX; else NULL.
+const char *experiment_check_strikes(arena_t *arena, const Experiments__ExperimentSpec *spec);
+bool experiment_has_demands(const Experiments__ExperimentCheck *check);
 
 typedef struct {
     const char *ns, *pattern;

@@ -2,6 +2,7 @@
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/kinds/kind.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/format/duration.h"
 #include "runtime/format/ip.h"
 #include "troupe/experiments.pb-c.h"
@@ -95,7 +96,7 @@ static void check_demands(field_errors_t *e, const path_t *path,
         tell_invalid_raw(e, PATH(path, "minAvailability"),
                          arena_printf(e->arena, "%g", c->minavailability), "must be 0 to 100");
     if (!streq(or_empty(c->type), "HTTP") &&
-        (c->has_minavailability || !is_empty(c->maxgap) || !is_empty(c->host)))
+        (experiment_has_demands(c) || !is_empty(c->host)))
         tell_forbidden(e, path, "host, minAvailability and maxGap are for the type HTTP");
 }
 
@@ -135,21 +136,51 @@ static void experiment_validate(const ProtobufCMessage *obj, const ProtobufCMess
         check_check(e, PATH_AT(PATH(path, "steadyState"), i), spec->steadystate[i], !old);
 }
 
+static void experiment_warn(const ProtobufCMessage *obj, const ProtobufCMessage *old,
+                            warnings_t *warnings) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *excess =
+        experiment_check_strikes(&arena, ((const Experiments__Experiment *)obj)->spec);
+    if (excess) warnings_add(warnings, "spec.faults: the experiment will fail: %s", excess);
+}
+
 // ---- preparation --------------------------------------------------------------------------------
+// A status belongs to one spec, and the chaos actor runs each Experiment whose status is not
+// Completed. So only a request that brings a new spec removes a status; an upgrade never does.
+static void reset_status(arena_t *arena, ProtobufCMessage *obj) {
+    ((Experiments__Experiment *)obj)->status =
+        MSG_NEW(arena, Experiments__ExperimentStatus, experiments__experiment_status__descriptor);
+}
+
+// A status with a generation and no stamp is that of a copy which the user wants to run. One
+// without a generation may come from the backup of an older release, and stays.
 static void experiment_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
-    plain_prepare_create(arena, obj);
+    const Experiments__ExperimentStatus *status = ((Experiments__Experiment *)obj)->status;
+    counted_prepare_create(arena, obj);
+    if (status && status->has_observedgeneration && !object_annotation(obj, RUN_ONCE_ANNOTATION))
+        reset_status(arena, obj);
     run_once_stamp(arena, obj, NULL);
 }
 
 static void experiment_prepare_update(arena_t *arena, ProtobufCMessage *obj,
                                       const ProtobufCMessage *old) {
+    ProtobufCMessage *before = msg_dup(arena, old);
+    experiment_defaults(arena, before); // a new default is no change
     keep_status(arena, obj, old);
+    if (!same_field(obj, before, "spec")) {
+        raise_generation(obj, old);
+        reset_status(arena, obj);
+    }
     run_once_stamp(arena, obj, old);
 }
 
 static void experiment_prepare_status(arena_t *arena, ProtobufCMessage *obj,
                                       const ProtobufCMessage *old) {
+    Experiments__Experiment *x = (Experiments__Experiment *)obj;
     keep_spec(arena, obj, old);
+    if (x->status && x->status->has_observedgeneration &&
+        x->status->observedgeneration != x->metadata->generation)
+        keep_status(arena, obj, old);
     run_once_stamp(arena, obj, old);
 }
 
@@ -196,4 +227,5 @@ const kind_t experiment_kind = {
     .prepare_status = experiment_prepare_status,
     .columns = experiment_columns,
     .validate = experiment_validate,
+    .warn = experiment_warn,
 };

@@ -79,10 +79,111 @@ Test(run, what_came_due_while_nobody_was_there_is_said_to_be_unmade)
     ASSERT_NO_LEAKS();
 }
 
+static run_t *begin_with(arena_t *arena, const char *spec) {
+    run_t *r = run_new((const Experiments__Experiment *)valid_object(
+        arena, arena_printf(arena, "{apiVersion: chaos.troupe.io/v1, kind: Experiment, "
+                                   "metadata: {name: x}, spec: {%s}}", spec)));
+    r->phase = RUN_FAULTS;
+    r->began_ms = 100;
+    return r;
+}
+
+#define ONE_KILL  "faults: [{name: a, action: kill, targets: [scheduler], at: 1s}]"
+#define ONE_PAUSE "faults: [{name: b, action: pause, targets: [kubelet/n1], at: 2s, for: 9s}]"
+#define DEMAND    "steadyState: [{type: HTTP, address: 'http://10.0.0.1/', maxGap: 500ms}]"
+
 static const char *failure_of(run_t *r, arena_t *arena) {
     r->phase = RUN_OVER;
     for (size_t i = 0; i < INVARIANTS_LEN; i++) r->ledger.findings[i].checked = 1;
     return or_empty(run_status(r, arena)->message);
+}
+
+Test(run, a_strike_without_a_record_fails_it)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *r = begin(&arena);
+    strike(r, ACTOR__FAULT_RULE__KIND__KILL, "scheduler/m1", 0);
+    run_answered(r, 0, NULL);
+    cr_expect_str_eq(failure_of(r, &arena), "fault b: strike 2 was not made");
+}
+
+Test(run, more_strikes_than_the_limit_fail_it)
+{
+    static const char *const periods[] = {"100ms", "1us"};
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(periods); i++) {
+        CLEANUP(run_destroy) run_t *r = begin_with(
+            &arena, arena_printf(&arena, "faults: [{action: kill, targets: [a], every: %s}]", periods[i]));
+        cr_expect_not_null(strstr(failure_of(r, &arena), "more than 256 times"));
+    }
+}
+
+// Adds results 100 ms apart: '.' is a good one, and 'r' a redirect that counts as good.
+static void request(run_t *r, const char *results) {
+    for (; *results; results++)
+        run_requested(r, 0, &(url_result_t){.began_ms = r->addresses[0].sent_ms + 100,
+                                            .code = *results == 'r' ? 308 : 200,
+                                            .is_whole = *results != 'x',
+                                            .is_answered = *results != 'x',
+                                            .is_available = *results != 'x',
+                                            .location = "https://a/"});
+}
+
+Test(run, it_passes_only_when_all_requests_before_the_recovery_are_counted)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *r = begin_with(&arena, DEMAND);
+    r->unrecovered_ms = 450;
+    request(r, "...");
+    cr_expect_not_null(strstr(failure_of(r, &arena), "has not answered in time"));
+    request(r, "..");
+    cr_expect_str_eq(failure_of(r, &arena), "");
+    request(r, "xx");
+    cr_expect_not_null(strstr(failure_of(r, &arena), "has not answered in time"), "a gap is open");
+    request(r, "xxxx.");
+    cr_expect_not_null(strstr(failure_of(r, &arena), "had a gap of 0.6 s"));
+}
+
+Test(run, results_that_were_lost_with_a_predecessor_count_as_failed)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *was = begin_with(&arena, DEMAND);
+    CLEANUP(run_destroy) run_t *is = begin_with(&arena, DEMAND);
+    request(was, "...");
+    run_resume(is, run_status(was, &arena), 1100);
+    is->addresses[0].sent_ms = 1100;
+    request(is, ".");
+    cr_expect_not_null(strstr(failure_of(is, &arena), "had a gap of 0.8 s"));
+}
+
+Test(run, a_redirect_is_refused_with_demands_and_named_without)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(run_destroy) run_t *strict = begin_with(&arena, DEMAND);
+    CLEANUP(run_destroy) run_t *r = begin_with(&arena, "steadyState: [{type: HTTP, address: 'http://10.0.0.1/'}]");
+    strict->phase = RUN_PREPARE;
+    request(strict, "r");
+    cr_expect_not_null(strstr(or_empty(strict->addresses[0].redirect), "https://a/"));
+    request(r, ".rr");
+    cr_expect_str_eq(failure_of(r, &arena), "");
+    cr_expect(has_suffix(experiment_print_availability(&arena, run_status(r, &arena)),
+                         "2 redirects count as available"));
+}
+
+Test(run, a_fault_that_ends_with_its_pod_fails_it_unless_a_probe_has_ended_it)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (int is_by_probe = 0; is_by_probe < 2; is_by_probe++) {
+        CLEANUP(run_destroy) run_t *was = begin_with(&arena, ONE_PAUSE);
+        CLEANUP(run_destroy) run_t *is = begin_with(&arena, ONE_PAUSE);
+        strike(was, ACTOR__FAULT_RULE__KIND__PAUSE, "pods/a/b", 9000);
+        run_answered(was, 0, NULL);
+        run_lost_holding(was, was->hits.at, &(holding_loss_t){.why = "gone", .is_by_probe = is_by_probe}, 3100);
+        run_resume(is, run_status(was, &arena), 4000);
+        cr_expect_eq(!*failure_of(is, &arena), is_by_probe);
+        cr_expect_eq(run_status(is, &arena)->faults[0]->endmillis, 3000);
+        cr_expect_str_eq(run_status(is, &arena)->faults[0]->message, "ended after 1.0 s of 9 s: gone");
+    }
 }
 
 Test(run, it_fails_if_one_of_its_faults_was_not_made)
@@ -100,7 +201,7 @@ Test(run, it_fails_if_one_of_its_faults_was_not_made)
 Test(run, a_kill_without_an_answer_fails_it_unless_the_pod_is_deleted)
 {
     CLEANUP(arena_done) arena_t arena = {0};
-    CLEANUP(run_destroy) run_t *r = begin(&arena);
+    CLEANUP(run_destroy) run_t *r = begin_with(&arena, ONE_KILL);
     strike(r, ACTOR__FAULT_RULE__KIND__KILL, "pods/default/web", 0);
     run_ended_for_pod(r, 0, HIT_UNKNOWN, "failed calling webhook", 1200);
     run_steady(r, 3000, 3000);
@@ -113,7 +214,7 @@ Test(run, a_kill_without_an_answer_fails_it_unless_the_pod_is_deleted)
 Test(run, a_target_may_be_gone_only_if_its_fault_has_hit_another)
 {
     CLEANUP(arena_done) arena_t arena = {0};
-    CLEANUP(run_destroy) run_t *r = begin(&arena);
+    CLEANUP(run_destroy) run_t *r = begin_with(&arena, ONE_KILL);
     strike(r, ACTOR__FAULT_RULE__KIND__KILL, "pods/default/a", 0);
     run_ended_for_pod(r, 0, HIT_NO_TARGET, "not found", 1200);
     cr_expect_str_eq(failure_of(r, &arena), "fault a: pods/default/a: not found");
@@ -126,12 +227,11 @@ Test(run, a_target_may_be_gone_only_if_its_fault_has_hit_another)
 Test(run, a_fault_has_ended_when_two_lists_lack_it_unless_a_later_one_has_it)
 {
     CLEANUP(arena_done) arena_t arena = {0};
-    CLEANUP(run_destroy) run_t *r = begin(&arena);
+    CLEANUP(run_destroy) run_t *r = begin_with(&arena, ONE_PAUSE);
     Actor__FaultRule rule = ACTOR__FAULT_RULE__INIT;
     Actor__Faults none = ACTOR__FAULTS__INIT, on = none;
-    rule.name = "x-x-2/1", rule.target = "kubelet/n1";
+    rule.name = "x-x-1/1", rule.target = "kubelet/n1";
     on.rules = (Actor__FaultRule *[]){&rule}, on.n_rules = 1;
-    r->next = 1;
     strike(r, ACTOR__FAULT_RULE__KIND__PAUSE, "kubelet/n1", 9000);
     run_answered(r, 0, NULL);
     run_faults_listed(r, &none, 3000, 3100);
