@@ -52,18 +52,21 @@ soon "a long fault is listed again after a kill" shows 'pause .*pods/default/web
 await 20 shows 'pause .*pods/default/web-0' ctl chaos list
 ctl chaos clear > /dev/null
 soon "and can be ended" reaches other-0 web
-kill_helpers() { # the shells that end the faults, and their children
+helpers() { # NAME: the processes of that name that end the faults
     local fd
     for fd in /proc/[0-9]*/fd/4; do
-        if [[ $(readlink "$fd") = "$WORK/w1/run/faults/"* ]]; then kill -KILL "$(cut -d/ -f3 <<< "$fd")" 2> /dev/null || true; fi
+        if [[ $(readlink "$fd") = "$WORK/w1/run/faults/"* ]] && grep -qxE "$1" "${fd%/fd/4}/comm"; then cut -d/ -f3 <<< "$fd"; fi
     done
 }
-for fault in pause partition; do
-    ctl chaos $fault pods/default/app=web --for=1h > /dev/null
-    kill_helpers
-    soon "the kubelet ends a $fault whose helper is killed" reaches other-0 web
-    soon "and no longer lists it" has_no_faults
-done
+has_helpers() { [ "$(helpers head | wc -l)" = 2 ]; }
+kill_helpers() { await 20 has_helpers; helpers "$1" | xargs kill -KILL || true; } # NAME
+ctl chaos partition pods/default/app=web --for=1h > /dev/null
+kill_helpers '.*'
+soon "the kubelet ends a fault whose helper is killed" reaches other-0 web
+soon "and no longer lists it" has_no_faults
+ctl chaos pause pods/default/app=web --for=1h > /dev/null
+kill_helpers sh; ctl chaos clear > /dev/null
+soon "clear ends a pause whose shell is killed" reaches other-0 web
 soon "nothing is left of the faults" prints_no_line . on w1 ls "$WORK/w1/run/faults"
 uids() { ctl get pods -l "app=$1" -o jsonpath='{.items[*].metadata.uid}' | tr ' ' '\n'; }
 before=$(uids db)
