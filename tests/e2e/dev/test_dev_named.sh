@@ -70,7 +70,7 @@ done
 ip netns exec "$LAB-h1" python3 "$here/tests/e2e/image_server.py" 127.0.0.1 5001 "$here/build/images/busybox.tar" 64 2> /dev/null & JOBS+=($!)
 for port in 5002 5003; do ip netns exec "$LAB-h1" python3 -m http.server -b 127.0.0.1 -d other $port > /dev/null 2>&1 & JOBS+=($!); done
 cluster=shop
-check "a cluster with containers starts" dev --containers --nodes=2 --name shop --mount src/absolute --mount src/ --local-port 5001 --local-port 5002
+check "a cluster with containers starts" dev --containers --nodes=2 --name shop --mount src/ --mount src/absolute --local-port 5001 --local-port 5002
 check "a mounted link leads to its folder on a node" shows linked at troupe dev shell node-1 -- cat "$PWD/src/absolute/file"
 check_empty "all its machines have their label" ctl get nodes -l '!troupe.io/dev-machine' -o name
 ctl apply -f - > /dev/null << END
