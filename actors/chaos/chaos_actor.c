@@ -252,7 +252,7 @@ static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
                                                one->pod->metadata->name);
             hit_t *hit = run_announce(r, rule, arena_printf(arena, EXPERIMENT_PODS "%s", pod->key), now_ms);
             hit->order = one->order ? msg_blob(&one->order->base) : blob_from(pod->uid, strlen(pod->uid) + 1);
-            if (one->order) hit->holdings = pod_holdings_of(&r->arena, one->order->fault);
+            if (one->order) hit->holdings = arena_strdup(&r->arena, or_empty(one->order->fault->holdings));
             workloads_note_owner(&self->workloads, pod, hit);
         }
     return ERR_OK;

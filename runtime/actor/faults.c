@@ -64,6 +64,7 @@ static kept_t keep(const Actor__FaultRule *r, int64_t now_us) {
     k.rule.type = str_dup(or_empty(r->type));
     k.rule.target = str_dup(or_empty(r->target));
     k.rule.object = str_dup(or_empty(r->object));
+    k.rule.holdings = str_dup(or_empty(r->holdings));
     k.rule.process = k.rule.host = ""; // whoever lists it says where
     return k;
 }
@@ -75,6 +76,7 @@ static void kept_done(kept_t *k) {
     free((char *)k->rule.type);
     free((char *)k->rule.target);
     free((char *)k->rule.object);
+    free((char *)k->rule.holdings);
 }
 
 void faults_destroy(faults_t **faults) {
@@ -168,6 +170,7 @@ void faults_list(faults_t *f, int64_t now_us, arena_t *arena, Actor__Faults *ret
         r->type = arena_strdup(arena, r->type);
         r->target = arena_strdup(arena, r->target);
         r->object = arena_strdup(arena, r->object);
+        r->holdings = arena_strdup(arena, r->holdings);
         r->for_ms = k->until_us < INT64_MAX ? (uint32_t)((k->until_us - now_us + 999) / 1000) : 0;
         ret_faults->rules[ret_faults->n_rules++] = r;
     }

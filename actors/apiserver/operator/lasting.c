@@ -151,7 +151,7 @@ static void clear_outdated(actor_t *me, const char *system, const Actor__Faults 
     clear.names = ARENA_ARRAY(actor_arena(me), const char *, on->n_rules + 1);
     for (size_t i = 0; i < on->n_rules; i++)
         if (on->rules[i]->kind == ACTOR__FAULT_RULE__KIND__POD &&
-            pod_holdings_find_loss(actor_arena(me), on->rules[i]->object, &pods, &loss))
+            pod_holdings_find_loss(actor_arena(me), on->rules[i]->holdings, &pods, &loss))
             clear.names[clear.n_names++] = on->rules[i]->name;
     if (clear.n_names) actor_tell(me, system, &clear.base);
 }

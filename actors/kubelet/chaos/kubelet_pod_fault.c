@@ -9,7 +9,6 @@
 #include "actors/kubelet/chaos/fault_script.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "runtime/api/helpers/troupe/experiment.h"
-#include "runtime/api/helpers/troupe/pod_holdings.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -58,7 +57,7 @@ static Actor__FaultRule *rule_of(actor_t *me, const Api__PodExec *order) {
     rule->to = actor_address(me);
     rule->both_ways = order->fault->has_peers;
     rule->for_ms = order->fault->for_ms;
-    rule->object = pod_holdings_of(arena, order->fault);
+    rule->holdings = order->fault->holdings;
     return rule;
 }
 

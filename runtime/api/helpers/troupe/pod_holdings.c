@@ -10,10 +10,9 @@ static const char *hash_uid(arena_t *arena, const Core__Pod *pod) {
     return arena_printf(arena, "%08x", (uint32_t)hash_fnv64a(uid, strlen(uid)));
 }
 
-static void add_line(arena_t *arena, const Core__Pod *pod, const char *what, Api__PodFault *fault) {
-    fault->peers[fault->n_peers++] =
-        arena_printf(arena, "%s/%s %s %s %s", pod->metadata->namespace_, pod->metadata->name,
-                     hash_uid(arena, pod), or_empty(pod->metadata->resourceversion), what);
+static void add_line(text_t *lines, const Core__Pod *pod, const char *what) {
+    text_addf(lines, "%s/%s %s %s %s\n", pod->metadata->namespace_, pod->metadata->name,
+              hash_uid(lines->arena, pod), or_empty(pod->metadata->resourceversion), what);
 }
 
 static size_t count_addresses(const Core__Pod *pod) {
@@ -27,27 +26,20 @@ static bool is_running(const Core__ContainerStatus *c) {
 void pod_holdings_add(arena_t *arena, const Core__Pod *pod, const Core__Pod *const *peers,
                       size_t peers_len, Api__PodFault *fault) {
     const Core__PodStatus *status = pod->status;
-    fault->peers =
-        ARENA_ARRAY(arena, const char *,
-                    (2 * peers_len + 1) * ADDRESSES_PER_POD + status->n_containerstatuses);
+    text_t lines = {.arena = arena};
+    fault->peers = ARENA_ARRAY(arena, const char *, peers_len *ADDRESSES_PER_POD + 1);
     for (size_t i = 0; i < peers_len; i++)
         for (size_t k = 0; k < count_addresses(peers[i]); k++)
             fault->peers[fault->n_peers++] = or_empty(peers[i]->status->podips[k]->ip);
     for (size_t i = 0; i <= peers_len; i++) {
         const Core__Pod *holder = i ? peers[i - 1] : pod;
         for (size_t k = 0; k < count_addresses(holder); k++)
-            add_line(arena, holder, or_empty(holder->status->podips[k]->ip), fault);
+            add_line(&lines, holder, or_empty(holder->status->podips[k]->ip));
     }
     for (size_t i = 0; streq(fault->action, "pause") && i < status->n_containerstatuses; i++)
         if (is_running(status->containerstatuses[i]))
-            add_line(arena, pod, status->containerstatuses[i]->containerid, fault);
-}
-
-const char *pod_holdings_of(arena_t *arena, const Api__PodFault *fault) {
-    text_t lines = {.arena = arena};
-    for (size_t i = 0; i < fault->n_peers; i++)
-        if (strchr(fault->peers[i], ' ')) text_addf(&lines, "%s\n", fault->peers[i]);
-    return text_str(&lines);
+            add_line(&lines, pod, status->containerstatuses[i]->containerid);
+    fault->holdings = text_str(&lines);
 }
 
 // ---- losses -------------------------------------------------------------------------------------

@@ -6,18 +6,15 @@
 //
 //     NAMESPACE/NAME HASH-OF-UID REVISION ADDRESS-OR-CONTAINER-ID
 //
-// The lines follow the addresses in PodFault.peers. The kubelet lists them in FaultRule.object, and
-// the API server clears a rule that has lost one.
+// The kubelet lists the lines with its rule, and the API server clears a rule that has lost one.
 #pragma once
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/base/arena.h"
 #include "troupe/api.pb-c.h"
 
-// Sets `fault->peers`, in the arena. The fault must have its action.
+// Sets the peers and the holdings of a fault, in the arena. It must have its action.
 void pod_holdings_add(arena_t *arena, const Core__Pod *pod, const Core__Pod *const *peers,
                       size_t peers_len, Api__PodFault *fault);
-// Returns the lines of a fault as one text, in the arena.
-const char *pod_holdings_of(arena_t *arena, const Api__PodFault *fault);
 
 typedef struct {
     const Core__Pod *(*find)(void *arg, const char *key); // "NAMESPACE/NAME"; NULL: there is none

@@ -26,7 +26,7 @@ static const char *loss_after(arena_t *arena, const char *action, const char *ch
     const holding_pods_t pods = {.find = find_pod,
                                  .arg = change ? pod : NULL,
                                  .revision = revision};
-    if (!pod_holdings_find_loss(arena, pod_holdings_of(arena, &fault), &pods, &loss)) return "";
+    if (!pod_holdings_find_loss(arena, fault.holdings, &pods, &loss)) return "";
     return loss.is_by_probe ? "probe" : loss.why;
 }
 
