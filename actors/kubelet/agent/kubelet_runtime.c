@@ -183,9 +183,14 @@ static void on_list_containers(actor_t *me, const message_t *msg, const void *bo
     ((kubelet_runtime_t *)module_state(me, MODULE_RUNTIME))->is_list_too_large = false;
     kubelet_static_note_containers(me, list);
     for (size_t i = 0; i < list->n_containers; i++) {
-        const char *uid = container_label(list->containers[i], LABEL_POD_UID);
-        if (!is_empty(uid) && !map_get(&self->on_runtime, uid))
-            map_put(&self->on_runtime, uid, self);
+        const Cri__Container *c = list->containers[i];
+        const char *uid = container_label(c, LABEL_POD_UID);
+        if (is_empty(uid)) continue;
+        if (!map_get(&self->on_runtime, uid)) map_put(&self->on_runtime, uid, self);
+        // A container outlives its pod if containerd did not list it during the deletion.
+        const char *ns = container_label(c, LABEL_POD_NAMESPACE),
+                   *name = container_label(c, LABEL_POD_NAME);
+        if (!is_empty(ns) && !is_empty(name)) add_orphan(me, ns, name, uid, NULL);
     }
     kubelet_rotate_logs(me, list);
     kubelet_link_logs(me, list);

@@ -3,6 +3,7 @@
 #include "actors/kubelet/cri/unrecorded_runs.h"
 #include "actors/kubelet/runtime/cni_cache.h"
 #include "runtime/base/log.h"
+#include "runtime/io/disk_reserve.h"
 #include "runtime/retry/backoff.h"
 #include <signal.h>
 #include <sys/epoll.h>
@@ -10,7 +11,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { START_DELAY_MAX_MS = 5000, EXPIRY_AGAIN_MS = 60 * 1000 };
+enum { START_DELAY_MAX_MS = 5000, EXPIRY_AGAIN_MS = 60 * 1000, RELOAD_DELAY_MAX_MS = 600 * 1000 };
 static const backoff_t start_backoff = {.first_ms = START_DELAY_FIRST_MS,
                                         .max_ms = START_DELAY_MAX_MS};
 
@@ -20,6 +21,18 @@ void cri_daemon_restart(actor_t *me, const char *reason) {
     log_info(actor_address(me), "%s: it is restarted", reason);
     (void)pidfd_send_signal(self->pidfd, SIGTERM, NULL, 0);
     self->is_restarting = true;
+}
+
+// A restart may not help, so each further one waits twice as long.
+void cri_daemon_on_reload(actor_t *me, const message_t *msg, const void *body) {
+    static const backoff_t backoff = {.first_ms = START_DELAY_MAX_MS, .max_ms = RELOAD_DELAY_MAX_MS};
+    runtime_t *self = actor_state(me);
+    const int64_t ran_ms = actor_now_ms(me) - self->started_ms;
+    if (self->is_restarting || self->pidfd < 0 || ran_ms < self->reload_delay_ms ||
+        disk_check_room(self->args->data_dir, NULL))
+        return;
+    self->reload_delay_ms = backoff_next_ms(backoff, self->reload_delay_ms);
+    cri_daemon_restart(me, "containerd has not loaded a running container");
 }
 
 err_t cri_daemon_apply_pulls(actor_t *me, pull_settings_t *ret_pulls, why_t *why) {
@@ -85,6 +98,7 @@ void cri_daemon_start(actor_t *me) {
     size_t damaged = cni_cache_repair(CNI_CACHE_DIR);
     if (damaged)
         log_warn(actor_address(me), "deleted %zu damaged files in " CNI_CACHE_DIR, damaged);
+    disk_reserve_give_part(self->args->data_dir); // containerd writes the status of each container
     containerd_repair_before_start(&self->repair, me);
     if (containerd_start(self->args, &self->machine, &pulls, &pid, &why)) {
         if (!streq(or_empty(self->message), why.text)) log_error(actor_address(me), "%s", why.text);

@@ -67,7 +67,7 @@ typedef struct {
     containerd_probe_t machine;
     pid_t pid; // containerd's; 0: none, or not ours to look after
     int pidfd; // -1: none
-    int64_t start_delay_ms, status_delay_ms;
+    int64_t start_delay_ms, status_delay_ms, reload_delay_ms;
     bool is_restarting; // it has got SIGTERM
     bool needs_restart; // when no call is in progress
     int timeouts;       // calls for its state, in a row
@@ -133,6 +133,8 @@ void cri_health_repair_leases(actor_t *me);
 void cri_daemon_start(actor_t *me);
 // Ends containerd; its exit starts it again. `reason` goes to the log.
 void cri_daemon_restart(actor_t *me, const char *reason);
+// Restarts containerd if it can write, so that it loads its containers again. Pods repeat this.
+void cri_daemon_on_reload(actor_t *me, const message_t *msg, const void *body);
 void cri_daemon_on_exit(actor_t *me);
 // Deletes damaged state when it has been kept long enough.
 void cri_daemon_expire_damaged(actor_t *me);

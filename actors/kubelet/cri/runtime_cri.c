@@ -356,6 +356,7 @@ static const handler_t handlers[] = {
     {&node__set_pod_network__descriptor, on_set_pod_network, FROM, false},
     {&node__find_in_folder__descriptor, on_find_in_folder, FROM, false},
     {&node__abandon_pulls__descriptor, cri_calls_on_abandon, FROM, false},
+    {&node__reload_containers__descriptor, cri_daemon_on_reload, FROM, false},
     {&node__read_image__descriptor, on_read_image, FROM, false},
     {&node__image_part__descriptor, on_image_part, NULL, false},
     {&node__probe__descriptor, cri_probes_on_request, FROM, false},

@@ -1,7 +1,9 @@
 #include "actors/kubelet/host/cgroup_removal.h"
 #include "actors/kubelet/host/host.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
+#include "runtime/base/vec.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -83,24 +85,22 @@ bool cgroup_remove(const char *path) {
     return remove_tree(dir);
 }
 
-static bool is_unknown(const char *name, const char *const *known, size_t known_len) {
-    if (strlen(name) != CONTAINER_ID_LEN || name[strspn(name, "0123456789abcdef")]) return false;
-    for (size_t i = 0; i < known_len; i++)
-        if (streq(known[i], name)) return false;
-    return true;
+static bool is_container_id(const char *name) {
+    return strlen(name) == CONTAINER_ID_LEN && !name[strspn(name, "0123456789abcdef")];
 }
 
 // With cgroup v1, every container has a cgroup in the hierarchy of devices.
-bool cgroup_remove_unknown(const char *path, const char *const *known, size_t known_len) {
-    CLEANUP(free_charp)
-    char *dir = str_printf(HOST_CGROUPS "%s%s", host_has_cgroup_v2() ? "" : "/devices", path);
-    DIR *list = opendir(dir);
-    bool are_gone = true;
-    for (const struct dirent *e; list && (e = readdir(list));) {
-        if (e->d_type != DT_DIR || !is_unknown(e->d_name, known, known_len)) continue;
-        CLEANUP(free_charp) char *child = str_printf("%s/%s", path, e->d_name);
-        are_gone &= cgroup_remove(child);
-    }
+Node__HostListCgroupsReply *cgroup_list_containers(const char *path, arena_t *arena) {
+    DIR *list = opendir(
+        arena_printf(arena, HOST_CGROUPS "%s%s", host_has_cgroup_v2() ? "" : "/devices", path));
+    VEC(const char *) ids = {};
+    for (const struct dirent *e; list && (e = readdir(list));)
+        if (e->d_type == DT_DIR && is_container_id(e->d_name))
+            vec_push(&ids, arena_strdup(arena, e->d_name));
     if (list) closedir(list);
-    return are_gone;
+    Node__HostListCgroupsReply *reply = msg_new(arena, &node__host_list_cgroups_reply__descriptor);
+    reply->ids = ARENA_ARRAY(arena, const char *, ids.len + 1);
+    for (size_t i = 0; i < ids.len; i++) reply->ids[reply->n_ids++] = ids.at[i];
+    vec_done(&ids);
+    return reply;
 }

@@ -280,9 +280,7 @@ void host_remove_folder(const char *path) {
 bool host_remove(const Node__HostRemove *wanted, removal_t *later, pid_t mounts_of) {
     bool is_busy = false;
     for (size_t i = 0; i < wanted->n_cgroups; i++)
-        is_busy |= wanted->removes_only_unknown
-                       ? !cgroup_remove_unknown(wanted->cgroups[i], wanted->known_ids, wanted->n_known_ids)
-                       : !cgroup_remove(wanted->cgroups[i]);
+        is_busy |= !cgroup_remove(wanted->cgroups[i]);
     if (is_busy) return false;
     if (!is_empty(wanted->links_of)) pod_links_remove(wanted->links_of);
     for (size_t i = wanted->n_paths; i-- > 0;) {

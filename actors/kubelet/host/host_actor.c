@@ -18,6 +18,7 @@
 // means moving it to DATA/pods/.removed; it is emptied in slices of a few milliseconds. Volumes are
 // measured in such slices, too.
 // Between two slices requests of other pods are handled, and others get the processor and the disk.
+#include "actors/kubelet/host/cgroup_removal.h"
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/mount_work.h"
@@ -183,11 +184,7 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     host_t *self = actor_state(me);
     Node__HostRemove wanted = *(const Node__HostRemove *)body;
     const char *cgroup = wanted.n_cgroups ? wanted.cgroups[0] : "";
-    const Node__HostRemove cgroups = {.n_cgroups = wanted.n_cgroups,
-                                      .cgroups = wanted.cgroups,
-                                      .removes_only_unknown = wanted.removes_only_unknown,
-                                      .n_known_ids = wanted.n_known_ids,
-                                      .known_ids = wanted.known_ids};
+    const Node__HostRemove cgroups = {.n_cgroups = wanted.n_cgroups, .cgroups = wanted.cgroups};
     if (!host_remove(&cgroups, NULL, 0) && !is_given_up(me, cgroup)) {
         actor_fail(me, msg, ERR_CONFLICT, "the cgroup still has processes");
         return;
@@ -209,6 +206,11 @@ static void on_remove(actor_t *me, const message_t *msg, const void *body) {
     (void)host_remove(&wanted, &self->removal, mounts_of(self));
     actor_timer(me, TIMER_REMOVE, PAUSE_MS);
     actor_reply(me, msg, msg_new(actor_arena(me), &node__host_remove_reply__descriptor));
+}
+
+static void on_list_cgroups(actor_t *me, const message_t *msg, const void *body) {
+    const char *cgroup = ((const Node__HostListCgroups *)body)->cgroup;
+    actor_reply(me, msg, &cgroup_list_containers(cgroup, actor_arena(me))->base);
 }
 
 static void on_list_pods(actor_t *me, const message_t *msg, const void *body) {
@@ -522,6 +524,7 @@ static const handler_t handlers[] = {
     {&devices__store__descriptor, on_store, "kubelet runtime test", false},
     {&node__host_prepare__descriptor, on_prepare, "pod kubelet test", false},
     {&node__host_remove__descriptor, on_remove, "pod kubelet runtime test", false},
+    {&node__host_list_cgroups__descriptor, on_list_cgroups, "pod kubelet runtime test", false},
     {&node__host_mount__descriptor, on_mount, "pod kubelet test", false},
     {&node__host_sweep__descriptor, on_sweep, "kubelet test", false},
     {&replicas__order__descriptor, on_replica_order, "kubelet test", false},

@@ -6,6 +6,7 @@
 // It knows the runtime's present only by asking; after its own death it asks again and goes on with
 // what runs. It never touches the machine: so it runs the same on a simulated node.
 #include "actors/kubelet/pod/pod_state.h"
+#include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
@@ -105,10 +106,8 @@ static void on_wish(actor_t *me, const message_t *msg, const void *body) {
     // The runtime may have lost a pod that has started before. A static pod has no status.
     const Core__PodStatus *stored = self->pod ? self->pod->status : NULL;
     self->looked = wish->fresh && (self->args->kubelet->simulated || (stored && !stored->starttime));
-    if (self->looked)
-        self->remains = POD_REMAINS_NONE;
-    else
-        pod_look(me);
+    self->is_searched = self->looked;
+    if (!self->looked) pod_look(me);
 }
 
 static void on_look(actor_t *me, const message_t *msg, const void *body) {
@@ -477,6 +476,8 @@ static const handler_t handlers[] = {
     ANSWER(pull_image),
     {&node__host_prepare_reply__descriptor, on_answer, NULL, false},
     {&node__host_remove_reply__descriptor, on_answer, NULL, false},
+    {&node__host_list_cgroups_reply__descriptor, on_answer, NULL, false},
+    {&containerd__get_response__descriptor, on_answer, NULL, false},
     {&node__host_mount_reply__descriptor, on_answer, NULL, false},
     {&node__pod_mounts_reply__descriptor, on_answer, NULL, false},
     {&node__host_read_reply__descriptor, on_answer, NULL, false},

@@ -148,6 +148,7 @@ static void container_gone(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     size_t at = pod_container_at(self, id);
     if (at == SIZE_MAX) return;
+    self->containers_more.at[at].is_unlisted = true;
     pod_remains_check(me, at);
     if (self->containers_more.at[at].remains == POD_REMAINS_NONE)
         pod_drop_container(self, at, true, actor_wall_ms(me));
@@ -169,6 +170,7 @@ static void heard_containers(actor_t *me, const op_t *op, const Cri__ListContain
         }
         bool is_known = !is_new && c->created_ms && c->state == state_of(seen->state);
         size_t at = pod_container_at(self, seen->id);
+        self->containers_more.at[at].is_unlisted = false;
         bool end_is_due =
             c->state != CONTAINER_EXITED && self->containers_more.at[at].end_look_ms > 0;
         if (is_known && !end_is_due) continue;
@@ -605,6 +607,9 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_VOLUMES: pod_mounts_release(me); break;
     case OP_REMAINS_PAUSE: pod_remains_retry(me, op); break;
     case OP_REMAINS: pod_remains_removed(me, op); break;
+    case OP_TASK: pod_remains_on_task(me, op, body, ERR_OK); break;
+    case OP_SEARCH: pod_remains_on_cgroups(me, body); break;
+    case OP_SEARCH_PAUSE: pod_remains_search_again(me); break;
     case OP_LOGS:
     case OP_RELEASE_MOUNTS: break;
     case OP_RESIZE_CGROUP:
@@ -638,7 +643,10 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
             break;
         }
         if (at != SIZE_MAX) pod_drop_sandbox(self, at);
-        if (op->of_look) look_step_done(me);
+        if (op->of_look)
+            look_step_done(me);
+        else
+            pod_look(me); // its containers may have gone with it
         break;
     }
     case OP_CONTAINER_STATUS:
@@ -746,6 +754,9 @@ void pod_heard_failure(actor_t *me, const op_t *op, err_t err, const char *why) 
     case OP_TELL: actor_timer(me, POD_TAG_TELL, POD_EXIT_LOOK_MS); break;
     case OP_REMAINS:
     case OP_REMAINS_PAUSE: pod_remains_failed(me, op, err); break;
+    case OP_TASK: pod_remains_on_task(me, op, NULL, err); break;
+    case OP_SEARCH:
+    case OP_SEARCH_PAUSE: pod_remains_on_cgroups(me, NULL); break;
     case OP_LOGS: // they go with the pod then
     case OP_MESSAGE:
     case OP_LOG_TAIL: break;

@@ -2,102 +2,170 @@
 //
 // The runtime's report is not enough. After the exit of a shim, containerd 2 reports its containers
 // as ended, but leaves them running. So host/NODE removes the cgroup of each container that the
-// runtime reports as ended or no longer has. That kills the processes in it.
+// runtime reports as ended. That kills the processes in it.
 //
 //     UNCHECKED ──► CHECKING ──────────────────► NONE
-//                      └── has processes ──► FOUND ──┘
+//         ▲            ├── has processes ──► FOUND ──┘
+//         └────────────┘ its task runs
 //
 // During CHECKING the pod performs and reports nothing. That takes one message if the runtime has
 // removed the cgroup, as it usually has. During FOUND the container counts as one that is being
 // stopped, and the rest of the pod goes on.
 //
-// The runtime may also have lost its record of a container that this actor has never seen. So the
-// pod's cgroup is cleared of all containers that are not listed: once for each actor, and after a
-// sandbox has gone. That waits while all containers run, because nothing starts or ends then.
+// Absence from CRI's list proves nothing: containerd leaves out each container whose status it
+// could not write when it started. Such a container is killed only if containerd has no running
+// task for it, or if it is being stopped (pod_remains_on_task). Otherwise it is checked again.
+//
+// The list may also lack a container that this actor has never seen. So the pod's cgroup is
+// searched once for each actor, and after a sandbox has gone. The pod waits while it has one.
 #include "actors/kubelet/pod/pod_state.h"
+#include "cri/containerd_tasks.pb-c.h"
 
-#define UNLISTED "" // in place of a container's id
+enum { KEPT_AGAIN_MS = 2000 };
 
-static void add_listed_ids(const pod_t *self, arena_t *arena, Node__HostRemove *request) {
-    request->removes_only_unknown = true;
-    request->known_ids =
-        ARENA_ARRAY(arena, const char *, self->sandboxes.len + self->containers.len + 1);
-    for (size_t i = 0; i < self->sandboxes.len; i++)
-        request->known_ids[request->n_known_ids++] = self->sandboxes.at[i].id;
-    for (size_t i = 0; i < self->containers.len; i++)
-        if (!is_empty(self->containers.at[i].sandbox_id)) // else it was only recalled
-            request->known_ids[request->n_known_ids++] = self->containers.at[i].id;
+static op_t *new_op(pod_t *self, op_kind_t kind, const char *id, bool of_search) {
+    op_t *op = pod_op(self, kind, id, NULL);
+    op->of_search = of_search;
+    return op;
 }
 
-static void ask_removal(actor_t *me, const char *id) {
-    pod_t *self = actor_state(me);
-    const pod_scene_t scene = pod_scene_of(self, me);
-    arena_t *arena = actor_arena(me);
-    const char *cgroup = pod_cgroup(&scene, arena);
+static const char *cgroup_of(actor_t *me) {
+    const pod_scene_t scene = pod_scene_of(actor_state(me), me);
+    return pod_cgroup(&scene, actor_arena(me));
+}
+
+static void ask_removal(actor_t *me, const char *id, bool of_search) {
+    const char *cgroup = arena_printf(actor_arena(me), "%s/%s", cgroup_of(me), id);
     Node__HostRemove request = {.base.descriptor = &node__host_remove__descriptor,
                                 .n_cgroups = 1,
                                 .cgroups = &cgroup};
-    if (streq(id, UNLISTED))
-        add_listed_ids(self, arena, &request);
-    else
-        cgroup = arena_printf(arena, "%s/%s", cgroup, id);
-    pod_ask_runtime(me, pod_op(self, OP_REMAINS, id, NULL), &request.base, POD_CALL_TIMEOUT_MS);
+    pod_ask_runtime(me, new_op(actor_state(me), OP_REMAINS, id, of_search), &request.base,
+                    POD_CALL_TIMEOUT_MS);
+}
+
+static void ask_task(actor_t *me, const char *id, bool of_search) {
+    Containerd__GetRequest request = {.base.descriptor = &containerd__get_request__descriptor,
+                                      .container_id = id};
+    pod_ask_runtime(me, new_op(actor_state(me), OP_TASK, id, of_search), &request.base,
+                    POD_CALL_TIMEOUT_MS);
 }
 
 void pod_remains_check(actor_t *me, size_t at) {
     pod_t *self = actor_state(me);
+    const pod_container_t *c = &self->containers.at[at];
     pod_remains_t *remains = &self->containers_more.at[at].remains;
     if (*remains != POD_REMAINS_UNCHECKED) return;
     *remains = self->args->kubelet->simulated ? POD_REMAINS_NONE : POD_REMAINS_CHECKING;
-    if (*remains == POD_REMAINS_CHECKING) ask_removal(me, self->containers.at[at].id);
+    if (*remains == POD_REMAINS_CHECKING)
+        (c->state == CONTAINER_EXITED ? ask_removal : ask_task)(me, c->id, false);
 }
 
-static bool awaits_report(const pod_t *self, size_t at) {
-    const pod_container_t *c = &self->containers.at[at];
-    return self->containers_more.at[at].remains != POD_REMAINS_UNCHECKED &&
-           c->state != CONTAINER_EXITED;
+// ---- containers that CRI does not list ----------------------------------------------------------
+static bool is_known(const pod_t *self, const char *id) {
+    return pod_container_at(self, id) != SIZE_MAX || pod_sandbox_at(self, id) != SIZE_MAX;
 }
 
-static bool runs_all(actor_t *me) {
+static bool is_stopping(const pod_t *self, const pod_container_t *c) {
+    return self->leaving || self->gone || self->final_ || self->is_halted ||
+           (c && (c->stopping || c->state == CONTAINER_EXITED));
+}
+
+// The first finding may be a start that is still in progress, so only later ones are reported.
+static void report_kept(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
-    const pod_view_t view = pod_view_of(self, me);
-    for (size_t i = 0; i < view.members_len; i++) {
-        const pod_member_t *m = &view.members[i];
-        const pod_container_t *c = pod_newest(&view, m);
-        const bool may_end = m->is_ephemeral || (m->is_init && !m->is_sidecar);
-        if (!may_end && (!c || c->state != CONTAINER_RUNNING)) return false;
+    const int64_t now_ms = actor_now_ms(me);
+    if (!self->kept_ms || now_ms - self->kept_ms > 2 * KEPT_AGAIN_MS) self->kept_since_ms = now_ms;
+    const bool is_first = self->kept_ms - self->kept_since_ms < KEPT_AGAIN_MS / 2;
+    self->kept_ms = now_ms;
+    if (now_ms - self->kept_since_ms < KEPT_AGAIN_MS / 2) return;
+    const Node__ReloadContainers reload = {.base.descriptor = &node__reload_containers__descriptor};
+    actor_tell(me, self->runtime, &reload.base);
+    if (is_first)
+        pod_event(me, NULL, "Warning", "ContainerNotListed",
+                  "containerd runs container %.12s but does not list it, as after a start on a "
+                  "full disk. The container keeps running. containerd needs free disk space and "
+                  "a restart",
+                  id);
+}
+
+static void search_again_later(actor_t *me) {
+    const op_t *pause = new_op(actor_state(me), OP_SEARCH_PAUSE, NULL, true);
+    actor_timer(me, POD_TAG_OP + pause->number, KEPT_AGAIN_MS);
+}
+
+void pod_remains_on_task(actor_t *me, const op_t *op, const void *body, err_t err) {
+    pod_t *self = actor_state(me);
+    const size_t at = pod_container_at(self, op->id);
+    if (op->of_search ? is_known(self, op->id) : at == SIZE_MAX) return;
+    pod_container_t *c = op->of_search ? NULL : &self->containers.at[at];
+    const Containerd__Process *task = err ? NULL : ((const Containerd__GetResponse *)body)->process;
+    const bool has_exited = task && task->status == CONTAINERD__STATUS__STOPPED;
+    const bool has_begun = task && task->status != CONTAINERD__STATUS__CREATED;
+    if (c && has_begun && c->state == CONTAINER_CREATED) {
+        c->state = CONTAINER_RUNNING;
+        c->started_ms = actor_wall_ms(me);
     }
-    return pod_sandbox(&view) != NULL;
+    if (c && has_exited && c->state != CONTAINER_EXITED) {
+        c->state = CONTAINER_EXITED;
+        c->exit_code = (int)task->exit_status;
+        c->finished_ms = actor_wall_ms(me);
+    }
+    if (err == ERR_NOT_FOUND || has_exited || (task && !has_begun) || is_stopping(self, c))
+        return ask_removal(me, op->id, op->of_search);
+    if (task) report_kept(me, op->id);
+    if (!c) return search_again_later(me);
+    self->containers_more.at[at].remains = POD_REMAINS_UNCHECKED;
+    actor_timer(me, POD_TAG_LOOK, KEPT_AGAIN_MS);
+}
+
+void pod_remains_on_cgroups(actor_t *me, const Node__HostListCgroupsReply *list) {
+    if (!list) return search_again_later(me);
+    for (size_t i = 0; i < list->n_ids; i++)
+        if (!is_known(actor_state(me), list->ids[i])) ask_task(me, list->ids[i], true);
+}
+
+void pod_remains_search_again(actor_t *me) {
+    pod_t *self = actor_state(me);
+    self->is_searched = false;
+    pod_look(me);
+}
+
+static bool is_searching(const pod_t *self) {
+    for (size_t i = 0; i < self->ops.len; i++)
+        if (self->ops.at[i].of_search) return true;
+    return false;
 }
 
 bool pod_remains_clear_unlisted(actor_t *me) {
     pod_t *self = actor_state(me);
     if (self->args->kubelet->simulated || !self->looked || self->sandbox_busy) return true;
     const bool has_lists = !self->looking && !self->look_failed;
-    if (self->remains == POD_REMAINS_UNCHECKED && !runs_all(me)) {
-        if (!has_lists) return false;
-        self->remains = POD_REMAINS_CHECKING;
-        ask_removal(me, UNLISTED);
+    if (!self->is_searched && has_lists && !is_searching(self)) {
+        self->is_searched = true;
+        Node__HostListCgroups request = {.base.descriptor = &node__host_list_cgroups__descriptor,
+                                         .cgroup = cgroup_of(me)};
+        pod_ask_runtime(me, new_op(self, OP_SEARCH, NULL, true), &request.base,
+                        POD_CALL_TIMEOUT_MS);
     }
-    if (self->remains == POD_REMAINS_CHECKING || self->remains == POD_REMAINS_FOUND) return false;
+    if (!self->is_searched || is_searching(self)) return false;
     if (self->sandboxes.len || !self->containers.len) return true;
     for (size_t i = 0; i < self->containers.len; i++) // they have gone with their sandbox
-        if (awaits_report(self, i)) return false;
+        if (self->containers.at[i].state != CONTAINER_EXITED &&
+            self->containers_more.at[i].is_unlisted)
+            return false;
     return has_lists;
 }
 
+// ---- the removal of a cgroup --------------------------------------------------------------------
 void pod_remains_removed(actor_t *me, const op_t *op) {
     pod_t *self = actor_state(me);
-    if (streq(op->id, UNLISTED)) {
-        self->remains = POD_REMAINS_NONE;
-        if (!self->sandboxes.len && self->containers.len) pod_look(me);
-        return;
-    }
     const size_t at = pod_container_at(self, op->id);
-    if (at == SIZE_MAX) return;
+    if (op->of_search || at == SIZE_MAX) return;
     self->containers_more.at[at].remains = POD_REMAINS_NONE;
     // The runtime's report of the end was ignored, so it is requested again.
-    if (self->containers.at[at].state != CONTAINER_EXITED) pod_ask_container(me, op->id);
+    if (self->containers.at[at].state != CONTAINER_EXITED ||
+        self->containers_more.at[at].is_unlisted)
+        pod_ask_container(me, op->id);
 }
 
 static void count_as_stopping(actor_t *me, size_t at) {
@@ -117,19 +185,21 @@ static void count_as_stopping(actor_t *me, size_t at) {
 void pod_remains_failed(actor_t *me, const op_t *op, err_t err) {
     pod_t *self = actor_state(me);
     const size_t at = pod_container_at(self, op->id);
-    if (at == SIZE_MAX && !streq(op->id, UNLISTED)) return;
-    if (at == SIZE_MAX && err == ERR_CONFLICT && self->remains != POD_REMAINS_FOUND) {
-        self->remains = POD_REMAINS_FOUND;
+    if (at == SIZE_MAX && !op->of_search) return;
+    if (op->of_search && err == ERR_CONFLICT && !self->has_reported_remains) {
+        self->has_reported_remains = true;
         pod_event(me, NULL, "Warning", "Killing",
                   "The container runtime has lost its record of a container. The pod waits until "
                   "its processes have exited");
     }
-    if (at != SIZE_MAX && err == ERR_CONFLICT) count_as_stopping(me, at);
-    const op_t *pause = pod_op(self, OP_REMAINS_PAUSE, op->id, NULL);
+    if (!op->of_search && err == ERR_CONFLICT) count_as_stopping(me, at);
+    const op_t *pause = new_op(self, OP_REMAINS_PAUSE, op->id, op->of_search);
     actor_timer(me, POD_TAG_OP + pause->number, POD_EXIT_LOOK_MS);
 }
 
-void pod_remains_retry(actor_t *me, const op_t *pause) { ask_removal(me, pause->id); }
+void pod_remains_retry(actor_t *me, const op_t *pause) {
+    ask_removal(me, pause->id, pause->of_search);
+}
 
 bool pod_remains_is_checking(const pod_t *self) {
     for (size_t i = 0; i < self->containers_more.len; i++)

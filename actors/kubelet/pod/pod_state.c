@@ -332,7 +332,7 @@ void pod_drop_sandbox(pod_t *self, size_t at) {
     pod_set_text(&self->sandboxes.at[at].ip, NULL);
     pod_set_text(&self->sandboxes.at[at].second_ip, NULL);
     vec_remove(&self->sandboxes, at);
-    if (self->remains == POD_REMAINS_NONE && !self->leaving) self->remains = POD_REMAINS_UNCHECKED;
+    if (!self->leaving) self->is_searched = false;
 }
 
 // ---- views ------------------------------------------------------------------------------------

@@ -92,6 +92,9 @@ typedef enum {
     OP_LOGS, // deletes the files of a removed container
     OP_REMAINS,
     OP_REMAINS_PAUSE, // a timer
+    OP_TASK,          // of a container that CRI does not list
+    OP_SEARCH,        // for such containers, in the pod's cgroup
+    OP_SEARCH_PAUSE,  // a timer
     OP_VOLUMES,
     OP_TRACES,
     OP_MESSAGE,
@@ -125,6 +128,7 @@ typedef struct {
     bool may_use_copy; // OP_STAND_IN: no registry has answered
     bool has_stand_in; // OP_FALLBACK
     bool of_run;       // OP_SANDBOX_STATUS: the last step of running one
+    bool of_search;    // about a container that only its cgroup has shown (pod_remains.c)
 } op_t;
 
 typedef enum { PROBE_STARTUP, PROBE_LIVENESS, PROBE_READINESS, PROBE_KINDS } probe_kind_t;
@@ -183,6 +187,7 @@ typedef enum {
 typedef struct {
     uint64_t since;
     bool message_read, noticed_end;
+    bool is_unlisted; // CRI's last answer did not have it
     pod_remains_t remains;
     int64_t end_look_ms;    // its end was told: looked for this much later, until it shows; 0: none
     int64_t drain_until_ms; // monotonic; its drain is asked for again until then; 0: it is not
@@ -257,7 +262,9 @@ typedef struct {
     size_t objects_bytes;              // ConfigMaps and Secrets only
     int64_t fetch_pause_ms;
     int64_t refresh_until_ms; // of pod_refresh_objects; 0: no new container waits
-    pod_remains_t remains;    // of containers that the runtime does not list
+    bool is_searched;         // its cgroup, for containers that the runtime does not list
+    bool has_reported_remains;
+    int64_t kept_since_ms, kept_ms; // monotonic; first and last finding of such a running one
     size_t steps_done;        // while a large pod is prepared by several messages
     VEC(pod_files_t) files;
     char *resolv_conf, *hosts; // the node's files; NULL: not read
@@ -434,6 +441,10 @@ void pod_grants_refused(actor_t *me, const char *why); // for the sandbox
 void pod_remains_check(actor_t *me, size_t at); // the runtime reports it as ended, or has lost it
 // Returns false while the pod may have processes that the runtime does not list.
 bool pod_remains_clear_unlisted(actor_t *me);
+// `body` is a GetResponse, or NULL with an error.
+void pod_remains_on_task(actor_t *me, const op_t *op, const void *body, err_t err);
+void pod_remains_on_cgroups(actor_t *me, const Node__HostListCgroupsReply *list); // NULL: failed
+void pod_remains_search_again(actor_t *me);
 void pod_remains_removed(actor_t *me, const op_t *op);
 void pod_remains_failed(actor_t *me, const op_t *op, err_t err);
 void pod_remains_retry(actor_t *me, const op_t *pause);
