@@ -51,11 +51,28 @@ bool pod_is_cut_off(const pod_container_t *c) {
     return is_start_interrupted(c) && !pod_is_outcome_unknown(c);
 }
 
-// The newest container inside the sandbox that counts: what ran in an older one does not.
+static bool is_never(const pod_view_t *v) {
+    return streq(or_empty(v->pod->spec->restartpolicy), "Never");
+}
+
+static bool has_run(const pod_view_t *v, const pod_member_t *m) {
+    const pod_container_t *c = pod_newest(v, m);
+    return m->last_end || (c && c->state != CONTAINER_CREATED);
+}
+
+bool pod_may_get_sandbox(const pod_view_t *v) {
+    for (size_t i = 0; i < v->members_len && is_never(v); i++)
+        if (has_run(v, &v->members[i])) return false;
+    return true;
+}
+
+// Returns the newest container if it belongs to the sandbox. With the policy Never a recalled one
+// does, because such a pod runs containers in only one sandbox.
 static const pod_container_t *current(const pod_view_t *v, const pod_member_t *m,
                                       const pod_sandbox_t *sandbox) {
     const pod_container_t *c = pod_newest(v, m);
-    return c && sandbox && streq(c->sandbox_id, sandbox->id) ? c : NULL;
+    if (!c || !sandbox) return NULL;
+    return (pod_is_recalled(c) ? is_never(v) : streq(c->sandbox_id, sandbox->id)) ? c : NULL;
 }
 
 static bool triggers_restart_of_all(const pod_view_t *v, const pod_member_t *m,
@@ -577,7 +594,7 @@ static void plan_running(planner_t *p) {
         bool any = false;
         for (size_t i = 0; i < v->members_len; i++)
             any |= !v->members[i].is_ephemeral && wants_start(v, &v->members[i]);
-        if (!any || !clear || !v->may_start || v->sandbox_busy) return;
+        if (!any || !clear || !v->may_start || v->sandbox_busy || !pod_may_get_sandbox(v)) return;
         if (!v->prepared || !is_due(p, v->sandbox_retry_ms)) return;
         uint32_t attempt = 0;
         for (size_t i = 0; i < v->sandboxes_len; i++)

@@ -196,6 +196,10 @@ const pod_sandbox_t *pod_sandbox(const pod_view_t *view);
 bool pod_is_cut_off(const pod_container_t *c);
 // Returns whether its start was interrupted so late that its program may have run.
 bool pod_is_outcome_unknown(const pod_container_t *c);
+// Returns whether only the pod has a record of this ended container, and the runtime has none.
+static inline bool pod_is_recalled(const pod_container_t *c) { return is_empty(c->sandbox_id); }
+// Returns false for a pod with the policy Never of which a container may have run.
+bool pod_may_get_sandbox(const pod_view_t *view);
 // It runs, and its postStart hook has ended. NULL: no.
 bool pod_is_up(const pod_container_t *c);
 // The member's newest container in any sandbox that counts; NULL: none.

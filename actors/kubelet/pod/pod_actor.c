@@ -293,34 +293,18 @@ static void check_deadline(actor_t *me, const Core__PodStatus *told, pod_plan_t 
     settle_again(me);
 }
 
-static bool has_any_begun(Core__ContainerStatus *const *all, size_t len) {
-    for (size_t i = 0; i < len; i++)
-        if (all[i]->state && (all[i]->state->running || all[i]->state->terminated)) return true;
-    return false;
-}
-
-static bool has_begun(const Core__PodStatus *stored) {
-    if (!streq(or_empty(stored->phase), "Pending")) return streq(or_empty(stored->phase), "Running");
-    return has_any_begun(stored->initcontainerstatuses, stored->n_initcontainerstatuses) ||
-           has_any_begun(stored->containerstatuses, stored->n_containerstatuses);
-}
-
-// The runtime has lost a pod that has run, as when its damaged state was set aside.
-static bool is_lost(const pod_t *self) {
-    return self->looked && !self->final_ && !self->leaving && !self->gone && !self->sandboxes.len &&
-           !self->sandbox_busy && self->pod->status && has_begun(self->pod->status);
-}
-
-// With the policy Never, its containers must not run a second time.
-static void fail_if_lost(actor_t *me) {
+// Fails a pod that has lost its sandbox and gets no other one. Containers that still run are
+// stopped first, because their exit codes may decide the phase.
+static void fail_without_sandbox(actor_t *me) {
     pod_t *self = actor_state(me);
-    if (!is_lost(self) || self->looking) return;
-    for (size_t i = 0; i < self->containers.len; i++)
-        if (!is_empty(self->containers.at[i].sandbox_id)) return; // else it was only recalled
-    if (!streq(or_empty(self->pod->spec->restartpolicy), "Never")) return;
-    pod_keep_stored_ends(self, actor_wall_ms(me));
-    pod_fail(self, "ContainerStatusUnknown",
-             "The container runtime no longer has the pod, and its restartPolicy is Never");
+    const pod_view_t view = pod_view_of(self, me);
+    if (pod_sandbox(&view) || self->sandbox_busy || self->looking || pod_may_get_sandbox(&view) ||
+        pod_is_over(&view, NULL))
+        return;
+    for (size_t i = 0; i < view.containers_len; i++)
+        if (view.containers[i].state == CONTAINER_RUNNING) return;
+    pod_fail(self, POD_REASON_UNKNOWN,
+             "The pod has lost its sandbox after a container ran, and its restartPolicy is Never");
     pod_event(me, NULL, "Warning", self->fail_reason, "%s", self->fail_message);
 }
 
@@ -395,9 +379,10 @@ static void settle(actor_t *me) {
     if (!pod_remains_clear_unlisted(me)) return;
     self->stirred = false;
     int64_t now_ms = actor_wall_ms(me);
-    fail_if_lost(me);
-    if (self->looked && !self->final_ && !self->leaving && !self->gone)
-        pod_recall_finished(self, me);
+    if (self->looked && !self->final_ && !self->leaving && !self->gone) {
+        pod_recall_runs(self, me);
+        fail_without_sandbox(me);
+    }
     pod_abandon_pulls(me);
     forget_old_images(self);
     age_pull_failures(me);

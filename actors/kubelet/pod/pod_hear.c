@@ -162,6 +162,7 @@ static void heard_containers(actor_t *me, const op_t *op, const Cri__ListContain
         bool is_new = pod_container_at(self, seen->id) == SIZE_MAX;
         pod_container_t *c = pod_add_container(self, seen->id, seen->pod_sandbox_id,
                                                seen->metadata->name, seen->metadata->attempt);
+        if (pod_is_recalled(c)) pod_set_text(&c->sandbox_id, seen->pod_sandbox_id);
         if (is_new) {
             tell_owned(me, seen->id);
             c->adopted = true;
@@ -179,7 +180,8 @@ static void heard_containers(actor_t *me, const op_t *op, const Cri__ListContain
     }
     // What we knew before we asked, and is not there any more, is gone.
     for (size_t i = self->containers.len; i-- > 0;) {
-        bool seen = self->containers_more.at[i].since > op->number;
+        bool seen = self->containers_more.at[i].since > op->number ||
+                    pod_is_recalled(&self->containers.at[i]);
         for (size_t k = 0; k < body->n_containers && !seen; k++)
             seen = streq(body->containers[k]->id, self->containers.at[i].id);
         if (!seen) container_gone(me, self->containers.at[i].id);

@@ -5,6 +5,7 @@
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/kinds/podspec/podspec.h"
+#include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/utf8.h"
@@ -47,6 +48,8 @@ static void end_destroy(member_end_t **end_p) {
     free(end->reason);
     free(end->message);
     free(end->id);
+    free(end->image);
+    free(end->image_ref);
     free(end);
 }
 
@@ -226,12 +229,17 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
     }
     if (c->attempt > m->restarts) m->restarts = c->attempt;
     if (c->attempt + 1 > m->attempt_next) m->attempt_next = c->attempt + 1;
-    if (c->state == CONTAINER_CREATED || (c->state != CONTAINER_EXITED && !vanished)) return;
+    // A start without an answer may have worked.
+    if (c->state == CONTAINER_CREATED && !c->orphaned && !c->busy) return;
+    if (c->state != CONTAINER_EXITED && !vanished) return;
     if (more->end && more->end->attempt > c->attempt) return;
     bool was_running = c->state != CONTAINER_EXITED;
     if (!more->end) more->end = NEW(member_end_t);
     member_end_t *end = more->end;
     end->attempt = c->attempt;
+    end->has_vanished = vanished;
+    set_own(&end->image, c->image);
+    set_own(&end->image_ref, c->image_ref);
     set_own(&end->reason, was_running            ? POD_REASON_UNKNOWN
                           : !is_empty(c->reason) ? c->reason
                           : c->exit_code         ? "Error"
@@ -254,68 +262,82 @@ static void keep_end(pod_t *self, const pod_container_t *c, bool vanished, int64
                                                   .finishedat = &end->finished};
 }
 
-// Returns false if the stored status has no container that has run. `ret` borrows its texts.
+// Returns false if the stored status has no container that may have run. `ret` borrows its texts.
+// A waiting one may have been started by an earlier actor; this actor knows its own starts.
 static bool stored_container(const pod_t *self, size_t member, pod_container_t *ret) {
     const Core__ContainerStatus *known = status_of(self->pod, self->more.at[member].name);
     const char *id = known ? strrchr(or_empty(known->containerid), '/') : NULL;
     if (!id || !known->state) return false;
+    const Core__ContainerStateRunning *running = known->state->running;
     const Core__ContainerStateTerminated *end = known->state->terminated;
-    if (!end && !known->state->running) return false;
+    const char *policy = restart_policy_of(self->pod->spec, self->members.at[member].spec);
+    if (!end && !running && (self->has_recalled || has_begun(known) || !streq(policy, "Never")))
+        return false;
     *ret = (pod_container_t){
         .id = id + 1,
         .name = self->more.at[member].name,
-        .attempt = self->members.at[member].restarts,
+        .attempt = known->restartcount > 0 ? (uint32_t)known->restartcount : 0,
         .state = end ? CONTAINER_EXITED : CONTAINER_RUNNING,
         .exit_code = end ? end->exitcode : 0,
         .reason = end ? end->reason : NULL,
         .message = end ? end->message : NULL,
         .image = known->image,
         .image_ref = known->imageid,
-        .started_ms = time_wall_ms(end ? end->startedat : known->state->running->startedat),
+        .started_ms = end       ? time_wall_ms(end->startedat)
+                      : running ? time_wall_ms(running->startedat)
+                                : 0,
         .finished_ms = end ? time_wall_ms(end->finishedat) : 0};
     return true;
 }
 
-void pod_keep_stored_ends(pod_t *self, int64_t now_ms) {
-    pod_container_t lost;
-    for (size_t i = 0; i < self->members.len; i++)
-        if (!self->more.at[i].end && stored_container(self, i, &lost))
-            keep_end(self, &lost, true, now_ms);
+static bool lacks_attempt(const pod_t *self, size_t member, uint32_t attempt) {
+    for (size_t i = 0; i < self->containers.len; i++) {
+        const pod_container_t *c = &self->containers.at[i];
+        if (c->attempt >= attempt && streq(c->name, self->more.at[member].name)) return false;
+    }
+    return true;
 }
 
-// A restart of all containers removes finished ones so that they run again.
-static bool may_restart_all(const pod_t *self) {
-    for (size_t i = 0; i < self->members.len; i++) {
-        const Core__Container *spec = self->members.at[i].spec;
-        for (size_t k = 0; spec && k < spec->n_restartpolicyrules; k++)
-            if (streq(or_empty(spec->restartpolicyrules[k]->action), "RestartAllContainers"))
-                return true;
-    }
-    return false;
+static void keep_stored_end(pod_t *self, size_t member, int64_t now_ms) {
+    const member_more_t *more = &self->more.at[member];
+    pod_container_t stored;
+    if (!stored_container(self, member, &stored) || !lacks_attempt(self, member, stored.attempt) ||
+        (more->end && more->end->attempt >= stored.attempt))
+        return;
+    keep_end(self, &stored, true, now_ms);
+    // An earlier actor may have removed it for a restart of all containers.
+    more->end->has_vanished = !restart_all_is_possible(self->pod->spec);
 }
 
-void pod_recall_finished(pod_t *self, actor_t *me) {
-    for (size_t i = 0; i < self->members.len - self->image_volumes_len; i++) {
-        const pod_member_t *m = &self->members.at[i];
-        pod_container_t lost;
-        if (m->is_init || m->busy || !stored_container(self, i, &lost) ||
-            lost.state != CONTAINER_EXITED)
-            continue;
-        const pod_view_t view = pod_view_of(self, me);
-        if (pod_newest(&view, m) || pod_restarts(&view, m, &lost) || may_restart_all(self)) continue;
-        pod_container_t *c = pod_add_container(self, lost.id, "", lost.name, lost.attempt);
-        c->state = CONTAINER_EXITED;
-        c->exit_code = lost.exit_code;
-        c->created_ms = c->started_ms = lost.started_ms;
-        c->finished_ms = lost.finished_ms;
-        pod_set_text(&c->reason, lost.reason);
-        pod_set_text(&c->message, lost.message);
-        pod_set_text(&c->image, lost.image);
-        pod_set_text(&c->image_ref, lost.image_ref);
-        container_more_t *more = &self->containers_more.at[c - self->containers.at];
-        more->noticed_end = true;
-        more->remains = POD_REMAINS_NONE;
+static void recall_end(pod_t *self, size_t member, const pod_view_t *view) {
+    const member_end_t *end = self->more.at[member].end;
+    const pod_member_t *m = &self->members.at[member];
+    if (!end || !end->has_vanished || !lacks_attempt(self, member, end->attempt)) return;
+    const pod_container_t ended = {.id = strrchr(end->id, '/') + 1,
+                                   .exit_code = end->state.exitcode};
+    if (pod_restarts(view, m, &ended)) return;
+    pod_container_t *c = pod_add_container(self, ended.id, "", m->spec->name, end->attempt);
+    c->state = CONTAINER_EXITED;
+    c->exit_code = ended.exit_code;
+    c->created_ms = c->started_ms = time_wall_ms(&end->started);
+    c->finished_ms = time_wall_ms(&end->finished);
+    pod_set_text(&c->reason, end->reason);
+    pod_set_text(&c->message, end->message);
+    pod_set_text(&c->image, end->image);
+    pod_set_text(&c->image_ref, end->image_ref);
+    container_more_t *more = &self->containers_more.at[c - self->containers.at];
+    more->noticed_end = true;
+    more->remains = POD_REMAINS_NONE;
+}
+
+void pod_recall_runs(pod_t *self, actor_t *me) {
+    const pod_view_t view = pod_view_of(self, me); // only its spec is read
+    for (size_t i = 0; i < view.members_len; i++) {
+        if (self->members.at[i].busy) continue;
+        keep_stored_end(self, i, view.now_ms);
+        recall_end(self, i, &view);
     }
+    self->has_recalled = true;
 }
 
 void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms) {

@@ -148,8 +148,10 @@ typedef struct {
 typedef struct {
     Core__ContainerStateTerminated state; // what follows is its parts
     char *reason, *message, *id;          // owned
+    char *image, *image_ref;              // owned
     Meta__Time started, finished;
     uint32_t attempt;
+    bool has_vanished; // the pod has not removed it
 } member_end_t;
 
 // What is remembered of a member beside the plan's part; same index.
@@ -263,7 +265,7 @@ typedef struct {
     int64_t fetch_pause_ms;
     int64_t refresh_until_ms; // of pod_refresh_objects; 0: no new container waits
     bool is_searched;         // its cgroup, for containers that the runtime does not list
-    bool has_reported_remains;
+    bool has_reported_remains, has_recalled;
     int64_t kept_since_ms, kept_ms; // monotonic; first and last finding of such a running one
     size_t steps_done;        // while a large pod is prepared by several messages
     VEC(pod_files_t) files;
@@ -319,11 +321,10 @@ const Core__ContainerStatus *pod_status_told(const pod_t *self, const char *name
 // A running container that was there before this actor: what the API last said of its probes holds
 // on until they speak, or every restart of a node's agent would take its pods out of service.
 void pod_adopt_health(pod_t *self, const char *name, const char *id);
-// For a pod that the runtime has lost: takes the ends of its containers from the stored status.
-void pod_keep_stored_ends(pod_t *self, int64_t now_ms);
-// Adds the finished containers that only the stored status still has, so that they do not run
-// again.
-void pod_recall_finished(pod_t *self, actor_t *me);
+// Adds each container that has run, must not run again, and is missing in the runtime. The sources
+// are the ends that this actor has kept, and the stored status. One that was running has ended
+// with POD_EXIT_KILLED.
+void pod_recall_runs(pod_t *self, actor_t *me);
 void pod_drop_container(pod_t *self, size_t at, bool vanished, int64_t now_ms);
 void pod_drop_sandbox(pod_t *self, size_t at);
 void pod_set_waiting(pod_t *self, size_t member, const char *reason,

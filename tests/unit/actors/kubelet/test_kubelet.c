@@ -1150,6 +1150,61 @@ Test(kubelet, a_pod_that_the_runtime_has_lost_runs_again_unless_its_policy_is_ne
     bench_close(&b);
 }
 
+// Removes a container of the pod "a" from the runtime, and leaves its sandbox.
+static void vanish(bench_t *b, const char *id_path, bool kills_actor) {
+    const Cri__RemoveContainerRequest remove = {
+        .base.descriptor = &cri__remove_container_request__descriptor,
+        .container_id = strrchr(field(b, "Pod", "a", id_path), '/') + 1};
+    CLEANUP(free_charp)
+    char *actor = str_printf("pod/default.a.%s", rig_field(b->rig, "metadata.uid"));
+    sim_tell(b->rig->sim, "kubelet/n1", "runtime/n1", &remove.base);
+    rig_run(b->rig, 10);
+    if (kills_actor)
+        sim_kill(b->rig->sim, actor, "test");
+    else
+        look_now(b);
+    rig_run(b->rig, 10000);
+}
+
+Test(kubelet, a_running_container_that_vanishes_has_ended_and_its_policy_applies)
+{
+    for (int i = 0; i < 4; i++) {
+        const bool is_never = i & 1, kills_actor = i & 2;
+        bench_t b;
+        open_with_pod(&b, NULL, is_never ? POD("a", "restartPolicy: Never, ") : POD("a", ""));
+        vanish(&b, STATUS "containerID", kills_actor);
+        cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), is_never ? "Failed" : "Running");
+        cr_expect_str_eq(rig_field(b.rig, STATUS "restartCount"), is_never ? "" : "1");
+        cr_expect_str_eq(rig_field(b.rig, is_never ? STATUS "state.terminated.exitCode"
+                                                   : STATUS "lastState.terminated.exitCode"),
+                         "137");
+        bench_close(&b);
+    }
+}
+
+Test(kubelet, a_finished_init_container_of_a_pod_with_the_policy_never_does_not_run_again)
+{
+#define INIT_FIRST "status.initContainerStatuses[0]."
+    for (int i = 0; i < 3; i++) {
+        bench_t b;
+        bench_open(&b, NULL);
+        rig_create(b.rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, "
+                          "restartPolicy: Never, initContainers: [{name: i, image: busybox}], "
+                          "containers: [{name: c, image: nginx, envFrom: [{secretRef: {name: "
+                          "late}}]}]}}");
+        wait_for(&b, "Pod", "a", STATUS "state.waiting.reason", "CreateContainerConfigError");
+        if (i < 2)
+            vanish(&b, INIT_FIRST "containerID", i);
+        else
+            sim_kill(b.rig->sim, "kubelet/n1", "test"); // with its runtime
+        rig_run(b.rig, 10000);
+        cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), i < 2 ? "Pending" : "Failed");
+        cr_expect_str_eq(rig_field(b.rig, INIT_FIRST "restartCount"), "");
+        cr_expect_str_eq(rig_field(b.rig, INIT_FIRST "state.terminated.reason"), "Completed");
+        bench_close(&b);
+    }
+}
+
 Test(kubelet, a_running_container_gets_another_size)
 {
     bench_t b;
