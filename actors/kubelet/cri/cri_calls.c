@@ -102,7 +102,7 @@ typedef struct {
     const cri_route_t *route;
     caller_t *caller;
     char *namespace_name;
-    blob_t *request; // until it is sent; that of a pull, or of a pod for an image's status, stays
+    blob_t *request; // until it is sent; it stays for pulls, starts and a pod's image status
     size_t logins;   // credentials of registries.yaml that this pull has tried
     uint64_t number;
     int64_t began_us;
@@ -382,6 +382,12 @@ static void on_pulled(void *arg, const grpc_result_t *result) {
         image_check_on_pulled(&call->check, result);
 }
 
+static void on_started(void *arg, const grpc_result_t *result) {
+    cri_call_t *call = arg;
+    cri_starts_on_answer(call->me, blob_bytes(call->request), result);
+    on_answer(call, result);
+}
+
 static void send_call(cri_call_t *call) {
     actor_t *me = call->me;
     const runtime_t *self = actor_state(me);
@@ -397,12 +403,13 @@ static void send_call(cri_call_t *call) {
         with_login.len
             ? with_login
             : cri_shims_amend(me, call->route->request, blob_bytes(call->request), call->number);
+    const bool is_start = is_container_start(call);
     const uint64_t sent =
-        grpc_send(is_container_start(call) ? self->starts.grpc : self->grpc, call->route->path,
+        grpc_send(is_start ? self->starts.grpc : self->grpc, call->route->path,
                   request, timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
-                  is_pull ? on_pulled : on_answer, call);
+                  is_pull ? on_pulled : is_start ? on_started : on_answer, call);
     if (is_pull) call->download = sent;
-    if (!is_pull && !is_image_of_pod(call)) blob_unref(&call->request);
+    if (!is_pull && !is_start && !is_image_of_pod(call)) blob_unref(&call->request);
 }
 
 static void on_pull_ready(void *call, const grpc_result_t *result) {

@@ -3,6 +3,7 @@
 // Starts have a connection of their own, which outlives this actor (start_keeper.h). A container
 // that may have run (unrecorded_runs.h) is not started, and is reported as ended.
 #include "actors/kubelet/cri/cri_state.h"
+#include "actors/kubelet/cri/unrecorded_runs.h"
 #include "actors/kubelet/plan/pod_plan.h"
 #include "actors/kubelet/shims/start_keeper.h"
 #include "cri/cri.pb-c.h"
@@ -74,6 +75,18 @@ err_t cri_starts_prepare(actor_t *me, bytes_t request, why_t *why) {
     return ERR_OK;
 }
 
+void cri_starts_on_answer(actor_t *me, bytes_t request, const grpc_result_t *result) {
+    runtime_t *self = actor_state(me);
+    void *start;
+    if (!result->err || !unrecorded_runs_may_have_begun(result->err, result->message) ||
+        msg_unpack(actor_arena(me), &cri__start_container_request__descriptor, request, &start,
+                   nullptr))
+        return;
+    const char *id = ((Cri__StartContainerRequest *)start)->container_id;
+    if (is_empty(self->args->socket)) unrecorded_runs_mark(self->args->run_dir, id);
+    map_put(&self->starts.unrecorded, id, self);
+}
+
 bytes_t cri_starts_amend_status(actor_t *me, bytes_t reply) {
     const runtime_t *self = actor_state(me);
     void *body;
@@ -83,6 +96,7 @@ bytes_t cri_starts_amend_status(actor_t *me, bytes_t reply) {
         return reply;
     Cri__ContainerStatus *s = ((Cri__ContainerStatusResponse *)body)->status;
     if (!s || s->started_at || !map_get(&self->starts.unrecorded, s->id)) return reply;
+    if (streq(or_empty(s->reason), "StartError")) return reply; // its message says how far it came
     s->started_at = s->created_at;
     if (s->state == CRI__CONTAINER_STATE__CONTAINER_CREATED) {
         s->state = CRI__CONTAINER_STATE__CONTAINER_EXITED;

@@ -155,6 +155,8 @@ void cri_starts_init(actor_t *me, const char *socket, grpc_loop_t loop);
 void cri_starts_done(actor_t *me);
 // Returns an error if this StartContainerRequest must not be sent.
 err_t cri_starts_prepare(actor_t *me, bytes_t request, why_t *why) MUST_USE;
+// Marks the container if its start has failed after the program may have begun.
+void cri_starts_on_answer(actor_t *me, bytes_t request, const grpc_result_t *result);
 // Returns the ContainerStatusResponse as the caller shall get it, in the actor's arena.
 bytes_t cri_starts_amend_status(actor_t *me, bytes_t reply);
 

@@ -44,21 +44,45 @@ static bool may_have_run(arena_t *arena, const char *run_dir, const char *id) {
     return pid && !waits_for_start(pid, id);
 }
 
+static const char *mark_of(arena_t *arena, const char *run_dir, const char *id) {
+    return arena_printf(arena, "%s/" CONTAINERS "/%s/may-have-run", run_dir, id);
+}
+
+void unrecorded_runs_mark(const char *run_dir, const char *id) {
+    CLEANUP(arena_done) arena_t arena = {};
+    why_t why;
+    if (fs_make_dirs(arena_printf(&arena, "%s/" CONTAINERS "/%s", run_dir, id), 0755, &why) ||
+        fs_write(mark_of(&arena, run_dir, id), "", 0, &why))
+        log_warn("runtime", "%s; container %s may run twice", why.text, id);
+}
+
+bool unrecorded_runs_may_have_begun(err_t err, const char *message) {
+    static const char *const early_steps[] = {"an error occurred when try to find container",
+                                              "get container info",
+                                              "failed to set starting state",
+                                              "server is not initialized yet",
+                                              "sandbox ",
+                                              "invalid target container",
+                                              "failed to get sandbox runtime",
+                                              "failed to create containerd task",
+                                              "failed to wait for containerd task"};
+    for (size_t i = 0; i < LENGTH_OF(early_steps); i++)
+        if (has_prefix(message, early_steps[i])) return false;
+    // After an exit of containerd, unrecorded_runs_find examines the task.
+    return err != ERR_UNAVAILABLE || has_prefix(message, "failed to start containerd task");
+}
+
 void unrecorded_runs_find(const char *data_dir, const char *run_dir, bool is_down, map_t *ids) {
     CLEANUP(arena_done) arena_t arena = {};
     DIR *dir = opendir(arena_printf(&arena, "%s/" CONTAINERS, data_dir));
     for (const struct dirent *e; dir && (e = readdir(dir));) {
         const char *id = e->d_name;
-        const char *folder = arena_printf(&arena, "%s/" CONTAINERS "/%s", run_dir, id);
-        const char *mark = arena_printf(&arena, "%s/may-have-run", folder);
         const bool is_new =
             is_down &&
             lacks_outcome(arena_printf(&arena, "%s/" CONTAINERS "/%s/status", data_dir, id)) &&
             may_have_run(&arena, run_dir, id);
-        why_t why;
-        if (is_new && (fs_make_dirs(folder, 0755, &why) || fs_write(mark, "", 0, &why)))
-            log_warn("runtime", "%s; container %s may run twice", why.text, id);
-        if (is_new || !fs_find(mark)) map_put(ids, id, ids);
+        if (is_new) unrecorded_runs_mark(run_dir, id);
+        if (is_new || !fs_find(mark_of(&arena, run_dir, id))) map_put(ids, id, ids);
     }
     if (dir) closedir(dir);
 }

@@ -76,6 +76,28 @@ interrupt always Always kill_containerd "[ \$(wc -l < /runs/always) = 1 ] || exe
 await 120 ctl wait --for=condition=Ready pod/always-1 --timeout=5s
 check_text "a repeat counts as a restart" ' Running  1$' "$(results always)"
 
+# ---- containerd cannot write the status of a container, as on a full disk ----------------------------------------
+statuses=$WORK/m1/data/containerd/io.containerd.grpc.v1.cri/containers
+protect() { on m1 mount --bind -o ro "$statuses" "$statuses"; }
+unprotect() { on m1 umount -l "$statuses"; }
+has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep "$2"; } # POD TEXT
+interrupt unstored Never protect; await 60 has_event unstored-1 'failed to update container'
+kill_actors; unprotect; await 120 have_ended unstored
+check "a start that containerd cannot record: the pod runs once" none_ran_twice unstored
+manifest kept-1 Never '' 'exec sleep 7002' | create; await 60 ctl wait --for=condition=Ready pod/kept-1 --timeout=5s
+manifest deleted-1 Always '' 'exec sleep 7003' | create; await 60 ctl wait --for=condition=Ready pod/deleted-1 --timeout=5s
+processes=$(on m1 pgrep -fx 'sleep 700[12]') deleted=$(ctl get pod deleted-1 -o jsonpath='{.metadata.uid}')
+protect; kill_containerd
+check "a container that containerd has not loaded is reported" until_true 60 has_event kept-1 ContainerNotListed
+ctl delete pod deleted-1 > /dev/null
+check "it is killed when its pod is deleted" until_true 60 eval '! on m1 pgrep -fx "sleep 7003"'
+kill_actors; wait_s 4; unprotect
+check "containerd is restarted, and loads the others" until_true 120 ctl exec kept-1 -- true
+check "which have kept their processes" test "$(on m1 pgrep -fx 'sleep 700[12]')" = "$processes"
+check_text "and have not restarted" ' Running  0$' "$(results kept)"
+check "the deleted one leaves no record" until_true 60 prints_nothing \
+    on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers ls -q "labels.\"io.kubernetes.pod.uid\"==$deleted"
+
 # ---- a slow shim -------------------------------------------------------------------------------------------------
 process=$(on m1 pgrep -fx 'sleep 7001') shim=$(on m1 ps -o ppid= -p "$process" | xargs)
 on m1 kill -STOP "$shim"; kill_containerd; wait_s 14; on m1 kill -CONT "$shim"
