@@ -122,7 +122,8 @@ static void drop_shims_with_children(shim_list_t *shims) {
     vec_done(&children);
 }
 
-static void kill_current(const shim_sweep_t *s) {
+static void kill_current(shim_sweep_t *s) {
+    if (s->is_pod_joining) return shim_sweep_schedule(s);
     shim_t now; // the pid may belong to another process by now
     CLEANUP(close_fdp) int process = open_shim(current(s)->pid, s->socket, &now);
     if (process >= 0 && streq(now.id, current(s)->id) &&
@@ -147,8 +148,7 @@ static bool is_stopped(arena_t *arena, const grpc_result_t *result) {
 
 static void on_sandbox(void *arg, const grpc_result_t *result) {
     shim_sweep_t *s = arg;
-    if (is_stopped(actor_arena(s->me), result))
-        s->is_pod_joining ? shim_sweep_schedule(s) : kill_current(s);
+    if (is_stopped(actor_arena(s->me), result)) kill_current(s);
     if (result->err != ERR_NOT_FOUND) return go_to_next(s, result->err);
     Containerd__GetContainerRequest request = {.base.descriptor =
                                                    &containerd__get_container_request__descriptor,
