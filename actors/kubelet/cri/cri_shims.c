@@ -6,14 +6,27 @@
 #include "actors/kubelet/shims/pod_shim.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/dev_machine.h"
+#include "runtime/linux/program.h"
+#include <elf.h>
+
+// The working folder of a shim is deleted with its first pod. A shell then prints a warning, which
+// containerd 2 takes for output of `runc ps`. It kills the shim's pods when it restarts.
+static bool has_binary_runtime(const runtime_t *self) {
+    CLEANUP(free_charp)
+    char *path = program_find(containerd_oci_runtime(self->args, &self->machine));
+    char start[SELFMAG + 1];
+    return path && fs_read_start(path, start, sizeof start) && streq(start, ELFMAG);
+}
 
 // A machine of `troupe dev` may have no cgroups, and then finds a pod's processes by its shim. The
 // release to which a trial may return kills a shim whose first pod is gone.
 static bool shares_shims(const runtime_t *self) {
     return self->args->shim_pods_max > 1 && is_empty(self->args->socket) && self->version &&
-           !dev_machine_is() && !bundle_is_on_trial(self->args->run_dir);
+           !dev_machine_is() && !bundle_is_on_trial(self->args->run_dir) &&
+           has_binary_runtime(self);
 }
 
 // A shim keeps its program in use, so pods of a new version must not join it.

@@ -147,6 +147,16 @@ exec {trial}> "$WORK/m1/run/upgrade-trial"; flock "$trial"
 run early 7013
 check "nothing is shared before an upgrade is confirmed" is_alone 7013
 flock -u "$trial"; exec {trial}>&-
+mkdir "$WORK/script"
+for name in runc crun; do
+    path=$(command -v $name) || continue
+    printf '#!/bin/sh\nexec %s "$@"\n' "$path" > "$WORK/script/$name"; chmod +x "$WORK/script/$name"
+done
+if [ -z "${LAB_FILE:-}" ]; then # the single file has its own runtime
+    m1_stop; PATH=$WORK/script:$PATH m1_up > /dev/null
+    run scripted 7018
+    check "nor if the runtime is a script" is_alone 7018
+fi
 echo 'podsPerShim: 1' >> "$WORK/m1/config/kubelet.yaml"; m1_stop; m1_up > /dev/null
 run single 7014
 check "nor with podsPerShim 1" is_alone 7014
