@@ -405,9 +405,12 @@ static void send_call(cri_call_t *call) {
             : cri_shims_amend(me, call->route->request, blob_bytes(call->request), call->number);
     const bool is_start = is_container_start(call);
     const uint64_t sent =
-        grpc_send(is_start ? self->starts.grpc : self->grpc, call->route->path,
-                  request, timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
-                  is_pull ? on_pulled : is_start ? on_started : on_answer, call);
+        grpc_send(is_start ? self->starts.grpc : self->grpc, call->route->path, request,
+                  timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
+                  is_pull    ? on_pulled
+                  : is_start ? on_started
+                             : on_answer,
+                  call);
     if (is_pull) call->download = sent;
     if (!is_pull && !is_start && !is_image_of_pod(call)) blob_unref(&call->request);
 }

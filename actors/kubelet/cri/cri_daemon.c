@@ -25,7 +25,8 @@ void cri_daemon_restart(actor_t *me, const char *reason) {
 
 // A restart may not help, so each further one waits twice as long.
 void cri_daemon_on_reload(actor_t *me, const message_t *msg, const void *body) {
-    static const backoff_t backoff = {.first_ms = START_DELAY_MAX_MS, .max_ms = RELOAD_DELAY_MAX_MS};
+    static const backoff_t backoff = {.first_ms = START_DELAY_MAX_MS,
+                                      .max_ms = RELOAD_DELAY_MAX_MS};
     runtime_t *self = actor_state(me);
     const int64_t ran_ms = actor_now_ms(me) - self->started_ms;
     if (self->is_restarting || self->pidfd < 0 || ran_ms < self->reload_delay_ms ||

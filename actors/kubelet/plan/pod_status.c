@@ -97,6 +97,12 @@ static Core__ContainerState *state_of(reporter_t *r, const pod_member_t *m,
         s->terminated = (Core__ContainerStateTerminated *)m->last_end;
         return s;
     }
+    if (!c && streq(or_empty(r->facts->reason), POD_REASON_UNKNOWN)) { // it will never start
+        s->terminated = terminated_of(
+            r, &(pod_container_t){.id = "", .exit_code = POD_EXIT_KILLED, .reason = POD_REASON_UNKNOWN});
+        s->terminated->containerid = NULL;
+        return s;
+    }
     const pod_member_t *cause = m->waiting_reason ? m : pod_failed_image_volume(r->v, m);
     if (comes_back && cause) return state_waiting(r, cause->waiting_reason, cause->waiting_message);
     if (c && c->state == CONTAINER_EXITED) {

@@ -1199,6 +1199,7 @@ Test(kubelet, a_finished_init_container_of_a_pod_with_the_policy_never_does_not_
             sim_kill(b.rig->sim, "kubelet/n1", "test"); // with its runtime
         rig_run(b.rig, 10000);
         cr_expect_str_eq(field(&b, "Pod", "a", "status.phase"), i < 2 ? "Pending" : "Failed");
+        cr_expect_str_eq(rig_field(b.rig, STATUS "state.terminated.exitCode"), i < 2 ? "" : "137");
         cr_expect_str_eq(rig_field(b.rig, INIT_FIRST "restartCount"), "");
         cr_expect_str_eq(rig_field(b.rig, INIT_FIRST "state.terminated.reason"), "Completed");
         bench_close(&b);
