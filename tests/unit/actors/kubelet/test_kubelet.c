@@ -1189,7 +1189,8 @@ Test(kubelet, a_finished_init_container_of_a_pod_with_the_policy_never_does_not_
         bench_t b;
         bench_open(&b, NULL);
         rig_create(b.rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, "
-                          "restartPolicy: Never, initContainers: [{name: i, image: busybox}], "
+                          "restartPolicy: Never, initContainers: [{name: i, image: busybox, "
+                          "command: [sleep, '1']}], "
                           "containers: [{name: c, image: nginx, envFrom: [{secretRef: {name: "
                           "late}}]}]}}");
         wait_for(&b, "Pod", "a", STATUS "state.waiting.reason", "CreateContainerConfigError");
