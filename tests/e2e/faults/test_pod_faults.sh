@@ -125,6 +125,7 @@ ctl apply -f - > /dev/null << 'Y'
    printf "HTTP/1.1 200 OK\r\nContent-Length: %s\r\n\r\nabc" "${path#/}"']}]}}
 Y
 await 30 shows '^abc$' ctl exec half -c c -- wget -qO- http://127.0.0.1/3
+await 30 shows '^[0-9]' ctl get pod half -o jsonpath='{.status.podIP}' # exec works before the status is stored
 half=$(ctl get pod half -o jsonpath='{.status.podIP}')
 check_text "a URL may have capitals and a fragment" 'Passed' "$(report whole "steadyState: [{type: HTTP, address: 'HTTP://$half/3#top'}]")"
 check_text "an answer whose body is cut is none" 'Failed .*does not answer' \
