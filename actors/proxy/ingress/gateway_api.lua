@@ -81,7 +81,7 @@ local function is_named(name, wildcard) return get('named|' .. name) or get('nam
 -- (shared_hosts.h). A client that sends no name may want any Ingress.
 local function is_of_ingress(name, wildcard, mode)
   if name == '' then return mode ~= 'https' and get('named|') end
-  return mode == 'passthrough' and (get('secure|' .. name) or get('secure|' .. wildcard))
+  return mode ~= 'https' and (get('secure|' .. name) or get('secure|' .. wildcard))
 end
 
 -- Returns nil while it needs the name from the TLS handshake.

@@ -94,8 +94,9 @@ static bool asks_for_tls(shared_hosts_divider_t *d, const ingress_route_t *route
 static bool keeps_tls(shared_hosts_divider_t *d, const ingress_route_t *route) {
     if (asks_for_tls(d, route)) return true;
     const gateway_api_listener_t *l = find_listener(d, HAPROXY_HTTPS_PORT, route->host);
-    return l && !streq(or_empty(route->scheme), "http") &&
-           !streq(l->parent->object.ns, route->ingress->metadata->namespace_);
+    const bool yields = l && l->mode != GATEWAY_API_MODE_HTTPS &&
+                        streq(l->parent->object.ns, route->ingress->metadata->namespace_);
+    return !yields && !streq(or_empty(route->scheme), "http");
 }
 
 // ---- dividing -----------------------------------------------------------------------------------
@@ -130,7 +131,7 @@ static void take_tls(shared_hosts_divider_t *d, const char *kind,
                      const Networking__Ingress *ingress, const char *host) {
     const gateway_api_listener_t *l = find_listener(d, HAPROXY_HTTPS_PORT, host);
     add_row(d, kind, host);
-    if (l && (streq(kind, "ingress") || l->mode == GATEWAY_API_MODE_PASSTHROUGH))
+    if (l && (streq(kind, "ingress") || l->mode != GATEWAY_API_MODE_HTTPS))
         add_loss(d, l, ingress, "TLS", host);
 }
 

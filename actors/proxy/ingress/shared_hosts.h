@@ -1,13 +1,13 @@
 // shared_hosts - divides hosts between Ingresses and the listeners on the nodes' ports 80 and 443.
 // Pure.
 //
-// An Ingress takes a TLS name from a passthrough listener of its own namespace only if it asks for
-// TLS for that name. From a listener with a certificate it takes the name only with a certificate
-// of a `tls` entry.
+// An Ingress takes a TLS name from a TLS listener of its own namespace only if it asks for TLS for
+// that name. An HTTPS listener passes requests on, so it loses a name only to a certificate of a
+// `tls` entry.
 // gateway_api.lua applies these rows:
 //
 //     named|HOST      an Ingress has rules for the host. "named|" exists while any one has rules
-//     secure|HOST     that Ingress goes before a passthrough listener
+//     secure|HOST     that Ingress goes before a TLS listener
 //     ingress|HOST    the certificate of the Ingresses goes before all listeners
 //     PORT|HOST       an exact host of a Gateway, which goes before the wildcard of an Ingress
 #pragma once

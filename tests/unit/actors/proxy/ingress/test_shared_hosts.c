@@ -5,7 +5,8 @@
 
 #define SECURE(rest) CLASS GATEWAY("g", "{name: l, port: 443, hostname: a.x, " rest "}", "")
 #define PASSTHROUGH  SECURE("protocol: TLS, tls: {mode: Passthrough}")
-#define HTTPS        SECURE("protocol: HTTPS, tls: {certificateRefs: [{name: good}]}")
+#define TERMINATE SECURE("protocol: TLS, tls: {mode: Terminate, certificateRefs: [{name: good}]}")
+#define HTTPS     SECURE("protocol: HTTPS, tls: {certificateRefs: [{name: good}]}")
 
 // The Ingress has a rule for a.x. Its plan has a certificate for `host`, unless that is NULL.
 static void expect_division(const char *yaml, const char *spec, const char *host, bool is_named,
@@ -43,7 +44,7 @@ Test(shared_hosts, only_an_ingress_that_asks_for_tls_goes_before_passthrough)
     ASSERT_NO_LEAKS();
 }
 
-Test(shared_hosts, passthrough_takes_no_host_from_another_namespace)
+Test(shared_hosts, a_tls_listener_takes_no_host_from_another_namespace)
 { expect_division(PASSTHROUGH, "metadata.namespace=e", NULL, false, "secure;lost TLS;"); }
 
 Test(shared_hosts, only_the_certificate_of_a_tls_entry_goes_before_that_of_a_listener)
