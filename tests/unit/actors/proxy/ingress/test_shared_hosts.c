@@ -45,13 +45,16 @@ Test(shared_hosts, only_an_ingress_that_asks_for_tls_goes_before_passthrough)
 }
 
 Test(shared_hosts, a_tls_listener_takes_no_host_from_another_namespace)
-{ expect_division(PASSTHROUGH, "metadata.namespace=e", NULL, false, "secure;lost TLS;"); }
+{
+    expect_division(PASSTHROUGH, "metadata.namespace=e", NULL, false, "secure;lost TLS;");
+    expect_division(TERMINATE, "metadata.namespace=e", NULL, false, "secure;lost TLS;");
+}
 
 Test(shared_hosts, only_the_certificate_of_a_tls_entry_goes_before_that_of_a_listener)
 {
     expect_division(HTTPS, "spec.tls[0].hosts[0]=a.x", "", true, "secure;lost rules;");
-    expect_division(HTTPS, "", "a.x", false, "lost rules;");
-    expect_division(HTTPS, "", "a.x", true, "certificate;lost rules;lost TLS;");
+    expect_division(HTTPS, "", "a.x", false, "secure;lost rules;");
+    expect_division(HTTPS, "", "a.x", true, "certificate;secure;lost rules;lost TLS;");
 }
 
 Test(shared_hosts, a_listener_that_does_not_use_the_host_loses_nothing)
@@ -60,5 +63,5 @@ Test(shared_hosts, a_listener_that_does_not_use_the_host_loses_nothing)
                                   "{name: l, port: 443, protocol: HTTPS, "
                                   "tls: {certificateRefs: [{name: good}]}}",
                                   ""),
-                    "", "", true, "certificate;");
+                    "", "", true, "certificate;secure;");
 }
