@@ -65,7 +65,8 @@ Test(pod_strikes, each_side_of_a_cut_gets_the_addresses_of_the_other)
     cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__PARTITION, cut, 0), "web-1 web-2 db-5");
     cr_expect_str_eq(strikes.at[0].order->fault->peers[0], "10.0.0.5");
     cr_expect_str_eq(strikes.at[2].order->fault->peers[1], "10.0.0.2");
-    cr_expect_eq(strikes.at[2].order->fault->n_peers, 2 + 3, "two addresses, and three holdings");
+    cr_expect_eq(strikes.at[2].order->fault->n_peers, 2);
+    cr_expect(strstr(strikes.at[2].order->fault->holdings, " 10.0.0.2\n"));
     rule.both_ways = false;
     cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__PARTITION, cut, 0), "db-5");
     cr_expect(strikes.at[0].order->fault->only_incoming);
