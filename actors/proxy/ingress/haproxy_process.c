@@ -191,6 +191,7 @@ static void read_listeners(const char *path, imap_t *listeners) {
         unsigned port;
         unsigned long long inode;
         if (sscanf(line, "%*s %*[^:]:%x %*s 0A %*s %*s %*s %*s %*s %llu", &port, &inode) == 2)
+            // NOLINTNEXTLINE(performance-no-int-to-ptr): the map holds numbers
             imap_put(listeners, inode, (void *)(uintptr_t)port);
         else if (!is_first)
             break;
