@@ -65,9 +65,10 @@ static void read_sockets(pid_t pid, imap_t *inodes) {
     char path[64];
     snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
     DIR *fds = opendir(path);
-    for (struct dirent *entry; fds && (entry = readdir(fds));) {
+    const int folder = fds ? dirfd(fds) : -1;
+    for (struct dirent *entry; folder >= 0 && (entry = readdir(fds));) {
         char target[64] = "";
-        if (readlinkat(dirfd(fds), entry->d_name, target, sizeof target - 1) > 0 &&
+        if (readlinkat(folder, entry->d_name, target, sizeof target - 1) > 0 &&
             has_prefix(target, "socket:["))
             imap_put(inodes, strtoull(target + strlen("socket:["), NULL, 10), inodes);
     }
