@@ -92,17 +92,17 @@ static void add_row(gateway_api_planner_t *p, map_t *keys, const char *key, cons
 static void add_rows(gateway_api_planner_t *p, const gateway_api_listener_t *l, const char *address,
                      map_t *keys) {
     const char *site = arena_printf(p->arena, "%s:%d", address, l->port);
-    const bool serves = l->is_open && !l->lacks_certificate;
     if (l->is_open || p->view->has_pool) add_row(p, keys, site, gateway_api_modes[l->mode].site);
     add_row(p, keys, arena_printf(p->arena, "%s|%s", site, l->host),
             arena_printf(p->arena, "%s,%s", l->id,
-                         serves ? gateway_api_modes[l->mode].name : "closed"));
+                         gateway_api_serves(l) ? gateway_api_modes[l->mode].name : "closed"));
 }
 
 static bool may_open(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
     const Core__Service *service = l->parent->gateway->service;
-    return l->is_accepted && !l->parent->gateway->has_unusable_address && service &&
-           load_balancer_is_of_gateway(service) && !service_ranges_of(&p->scratch, service).len;
+    return l->is_accepted && !p->view->is_partial && !l->parent->gateway->has_unusable_address &&
+           service && load_balancer_is_of_gateway(service) &&
+           !service_ranges_of(&p->scratch, service).len;
 }
 
 static void place_on_nodes(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {
@@ -113,14 +113,24 @@ static void place_on_nodes(gateway_api_planner_t *p, gateway_api_listener_t *l, 
             load_balancer_shares_port(service, load_balancer_port_name(&p->scratch, l->port, ""));
         if (!l->is_open && state) l->closed_cause = or_empty(state->message);
     }
-    if (!l->parent->gateway->is_forbidden) add_rows(p, l, "*", keys);
+    if (l->parent->gateway->is_forbidden) return;
+    add_rows(p, l, "*", keys);
+    l->is_beside_ingresses = l->port == GATEWAY_API_HTTP_PORT || l->port == GATEWAY_API_HTTPS_PORT;
+    gateway_api_add_host(p, (gateway_api_host_t){.listener = l, .name = l->host});
+    for (const char *host = l->host; (host = gateway_api_wider_host(&p->scratch, host));) {
+        gateway_api_listener_t *wider = gateway_api_find_owner(p, l, host);
+        if (wider) wider->has_rival |= wider->parent->gateway != l->parent->gateway;
+    }
+}
+
+static bool has_own_addresses(const Core__Service *service) {
+    return service && load_balancer_is_of_gateway(service) && !load_balancer_is_shared(service) &&
+           !load_balancer_is_on_nodes(service);
 }
 
 static void place_at_addresses(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *keys) {
     const Core__Service *service = l->parent->gateway->service;
-    if (!service || !load_balancer_is_of_gateway(service) || load_balancer_is_shared(service) ||
-        load_balancer_is_on_nodes(service))
-        return;
+    if (!has_own_addresses(service)) return;
     bool has_port = false;
     for (size_t i = 0; i < service->spec->n_ports; i++)
         has_port |= service->spec->ports[i]->port == l->port;
@@ -132,9 +142,23 @@ static void place_at_addresses(gateway_api_planner_t *p, gateway_api_listener_t 
     }
 }
 
+// Keeps the Ingresses from the addresses of a Gateway's Service, whatever has become of the
+// Gateway.
+static void reserve_addresses(gateway_api_planner_t *p, const Core__Service *service, map_t *keys) {
+    for (size_t i = 0; has_own_addresses(service) && i < addresses_of(service)->n_ingress; i++) {
+        const ip_t ip = ip_parse(addresses_of(service)->ingress[i]->ip);
+        if (!ip.family) continue;
+        const char *address = ip_print(&p->scratch, ip);
+        add_row(p, keys, arena_printf(p->arena, "%s:%d", address, GATEWAY_API_HTTP_PORT), "http");
+        add_row(p, keys, arena_printf(p->arena, "%s:%d", address, GATEWAY_API_HTTPS_PORT), "tls");
+    }
+}
+
 // A listener is served only at a port that the load balancer has given to its Gateway.
 void gateway_api_open_listeners(gateway_api_planner_t *p) {
     CLEANUP(map_done) map_t keys = {0};
     for (size_t i = 0; i < p->plan.owners.len; i++)
         (p->view->has_pool ? place_at_addresses : place_on_nodes)(p, p->plan.owners.at[i], &keys);
+    for (size_t i = 0; p->view->has_pool && i < p->view->services.len; i++)
+        reserve_addresses(p, (const Core__Service *)p->view->services.at[i], &keys);
 }

@@ -9,6 +9,7 @@
 
 // A request costs a lookup for each label of its host and each segment of its path, up to these.
 enum { GATEWAY_API_LABELS_MAX = 10, GATEWAY_API_SEGMENTS_MAX = 32 };
+enum { GATEWAY_API_HTTP_PORT = 80, GATEWAY_API_HTTPS_PORT = 443 };
 enum { GATEWAY_API_LISTENERS_MAX = 64 }; // of one Gateway or ListenerSet
 
 typedef struct {
@@ -17,6 +18,8 @@ typedef struct {
     const gateway_api_view_t *view;
     gateway_api_plan_t plan;
     map_t parents;  // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
+    map_t claims;   // a port, or a port and a hostname -> the listener that owns it
+    map_t hosts;    // "ID|HOST" of the routes' hostnames in plan.hosts
     map_t grants;   // namespace -> a list of specs
     map_t permits;  // what the grants allow, for the sources that have asked
     map_t targets;  // "SERVICE|SECTION" -> what the policies for it share
@@ -94,8 +97,16 @@ gateway_api_allowed_t gateway_api_read_allowed(gateway_api_planner_t *p, const n
                                                const char *fallback);
 void gateway_api_read_addresses(gateway_api_planner_t *p, gateway_api_parent_t *gateway);
 // Decides which ports and hostnames the parent owns, from nothing but the port, protocol and
-// hostname of its listeners. `claims` has those of older parents.
-void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent, map_t *claims);
+// hostname of its listeners. Older parents must have claimed before.
+void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent);
+// Returns the listener that has exactly this hostname on the port of `l`, or NULL.
+gateway_api_listener_t *gateway_api_find_owner(gateway_api_planner_t *p,
+                                               const gateway_api_listener_t *l, const char *host);
+// Returns the listener of another Gateway that gets all requests for the host, or NULL. The
+// hostname of `l` must cover the host.
+const gateway_api_listener_t *
+gateway_api_find_rival(gateway_api_planner_t *p, const gateway_api_listener_t *l, const char *host);
+void gateway_api_add_host(gateway_api_planner_t *p, gateway_api_host_t host);
 size_t gateway_api_count_claims(const gateway_api_parent_t *parent);
 // Decides which of its listeners are accepted. `ids` has those of earlier listeners.
 void gateway_api_accept_listeners(gateway_api_planner_t *p, gateway_api_parent_t *parent,

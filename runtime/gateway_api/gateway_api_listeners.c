@@ -4,7 +4,6 @@
 #include "runtime/api/codec/codec.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
 
-enum { HTTP_PORT = 80, HTTPS_PORT = 443 };
 enum { CERTIFICATES_MAX = 16 }; // for each listener
 
 const gateway_api_mode_info_t gateway_api_modes[] = {
@@ -48,7 +47,7 @@ static gateway_api_mode_t mode_of(const node_t *spec) {
 }
 
 static void read_kinds(gateway_api_planner_t *p, gateway_api_listener_t *l, const node_t *rule) {
-    l->kinds = gateway_api_first(rule, "kinds") ? 0 : gateway_api_modes[l->mode].kinds;
+    if (gateway_api_first(rule, "kinds")) l->kinds = 0;
     GATEWAY_API_EACH(one, rule, "kinds") {
         const char *name = gateway_api_text(one, "kind", "");
         unsigned bit = 0;
@@ -103,8 +102,8 @@ static void read_port(gateway_api_planner_t *p, gateway_api_listener_t *l, int64
                          (long long)port);
     else
         l->port = (int)port;
-    if (!p->view->has_pool && ((port == HTTP_PORT && !streq(site, "http")) ||
-                               (port == HTTPS_PORT && !streq(site, "tls"))))
+    if (!p->view->has_pool && ((port == GATEWAY_API_HTTP_PORT && !streq(site, "http")) ||
+                               (port == GATEWAY_API_HTTPS_PORT && !streq(site, "tls"))))
         gateway_api_fail(p, &l->refusal, "PortUnavailable",
                          "port 80 of the nodes is for HTTP, and port 443 for HTTPS and TLS");
 }
@@ -114,6 +113,8 @@ static void read_claim(gateway_api_planner_t *p, gateway_api_listener_t *l, cons
     l->name = gateway_api_text(spec, "name", "");
     l->mode = mode_of(spec);
     l->host = l->mode == GATEWAY_API_MODE_TCP ? "" : gateway_api_text(spec, "hostname", "");
+    l->allowed = gateway_api_read_allowed(p, node_get(spec, "allowedRoutes"), "Same");
+    l->kinds = gateway_api_modes[l->mode].kinds;
     if (!l->mode)
         gateway_api_fail(p, &l->refusal, "UnsupportedProtocol",
                          "Troupe serves HTTP, HTTPS, TLS and TCP");
@@ -125,14 +126,12 @@ static void read_claim(gateway_api_planner_t *p, gateway_api_listener_t *l, cons
 }
 
 static void read_settings(gateway_api_planner_t *p, gateway_api_listener_t *l, const node_t *spec) {
-    const node_t *rule = node_get(spec, "allowedRoutes");
-    l->allowed = gateway_api_read_allowed(p, rule, "Same");
     if (l->mode == GATEWAY_API_MODE_HTTPS && !terminates(spec))
         gateway_api_fail(p, &l->refusal, "UnsupportedProtocol", "HTTPS needs tls.mode Terminate");
     if (gateway_api_has_members(node_get(spec, "tls"), "options"))
         gateway_api_fail(p, &l->refusal, "UnsupportedValue", "Troupe has no tls.options");
     read_certificates(p, l, node_get(spec, "tls"));
-    read_kinds(p, l, rule);
+    read_kinds(p, l, node_get(spec, "allowedRoutes"));
 }
 
 // ---- claims -------------------------------------------------------------------------------------
@@ -153,13 +152,27 @@ static void check_conflict(gateway_api_planner_t *p, gateway_api_listener_t *l,
                            "loadBalancer=RANGE`");
 }
 
+static const char *port_key(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
+    const gateway_api_object_t *gateway = &l->parent->gateway->object;
+    return p->view->has_pool
+               ? arena_printf(&p->scratch, "%s/%s %d", gateway->ns, gateway->name, l->port)
+               : arena_printf(&p->scratch, "%d", l->port);
+}
+
+static const char *host_key(gateway_api_planner_t *p, const gateway_api_listener_t *l,
+                            const char *host) {
+    return arena_printf(&p->scratch, "%s|%s", port_key(p, l), host);
+}
+
+gateway_api_listener_t *gateway_api_find_owner(gateway_api_planner_t *p,
+                                               const gateway_api_listener_t *l, const char *host) {
+    return map_get(&p->claims, host_key(p, l, host));
+}
+
 // The most specific listener gets a request, so it would take hosts from a wider one.
-static void check_wider(gateway_api_planner_t *p, gateway_api_listener_t *l, const map_t *claims,
-                        const char *port) {
-    for (const char *rest = l->host; *rest;) {
-        rest = strchrnul(rest + 1, '.');
-        const gateway_api_listener_t *other =
-            map_get(claims, arena_printf(&p->scratch, "%s|%s%s", port, *rest ? "*" : "", rest));
+static void check_wider(gateway_api_planner_t *p, gateway_api_listener_t *l) {
+    for (const char *host = l->host; (host = gateway_api_wider_host(&p->scratch, host));) {
+        const gateway_api_listener_t *other = gateway_api_find_owner(p, l, host);
         const gateway_api_object_t *owner = other ? &other->parent->gateway->object : NULL;
         if (owner && !streq(owner->ns, l->parent->gateway->object.ns))
             gateway_api_fail(p, &l->refusal, "HostnameConflict",
@@ -169,47 +182,36 @@ static void check_wider(gateway_api_planner_t *p, gateway_api_listener_t *l, con
     }
 }
 
-static const char *port_key(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
-    const gateway_api_object_t *gateway = &l->parent->gateway->object;
-    return p->view->has_pool
-               ? arena_printf(&p->scratch, "%s/%s %d", gateway->ns, gateway->name, l->port)
-               : arena_printf(&p->scratch, "%d", l->port);
-}
-
-static const char *host_key(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
-    return arena_printf(&p->scratch, "%s|%s", port_key(p, l), l->host);
-}
-
 // The first owner on a port decides its protocol.
-static void add_owner(gateway_api_planner_t *p, gateway_api_listener_t *l, map_t *claims) {
+static void add_owner(gateway_api_planner_t *p, gateway_api_listener_t *l) {
     gateway_api_parent_t *gateway = l->parent->gateway;
     const char *own =
         arena_printf(&p->scratch, "%s/%s:%d", gateway->object.ns, gateway->object.name, l->port);
     l->is_owner = true;
-    l->is_in_service = map_get(claims, own) || gateway->ports_len < GATEWAY_API_PORTS_MAX;
-    if (l->is_in_service) gateway->ports_len += !map_put(claims, own, l);
-    if (!map_get(claims, port_key(p, l))) map_put(claims, port_key(p, l), l);
-    map_put(claims, host_key(p, l), l);
+    l->is_in_service = map_get(&p->claims, own) || gateway->ports_len < GATEWAY_API_PORTS_MAX;
+    if (l->is_in_service) gateway->ports_len += !map_put(&p->claims, own, l);
+    if (!map_get(&p->claims, port_key(p, l))) map_put(&p->claims, port_key(p, l), l);
+    map_put(&p->claims, host_key(p, l, l->host), l);
+    l->number = p->plan.owners.len;
     vec_push(&p->plan.owners, l);
 }
 
 // Listeners lose only to older parents. If two of one parent conflict, it still has both claims.
-void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent, map_t *claims) {
-    size_t len = 0;
+void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent) {
     parent->listeners =
         ARENA_ARRAY(p->arena, gateway_api_listener_t, gateway_api_count_claims(parent) + 1);
     GATEWAY_API_EACH(spec, parent->spec, "listeners") {
-        if (len == GATEWAY_API_LISTENERS_MAX) break;
-        gateway_api_listener_t *l = &parent->listeners[len++];
+        if (parent->claims_len == GATEWAY_API_LISTENERS_MAX) break;
+        gateway_api_listener_t *l = &parent->listeners[parent->claims_len++];
         l->parent = parent;
         read_claim(p, l, spec);
         if (l->refusal.reason) continue;
-        check_conflict(p, l, map_get(claims, port_key(p, l)));
-        check_conflict(p, l, map_get(claims, host_key(p, l)));
-        check_wider(p, l, claims, port_key(p, l));
+        check_conflict(p, l, map_get(&p->claims, port_key(p, l)));
+        check_conflict(p, l, gateway_api_find_owner(p, l, l->host));
+        check_wider(p, l);
     }
-    for (size_t i = 0; i < len; i++)
-        if (!parent->listeners[i].refusal.reason) add_owner(p, &parent->listeners[i], claims);
+    for (size_t i = 0; i < parent->claims_len; i++)
+        if (!parent->listeners[i].refusal.reason) add_owner(p, &parent->listeners[i]);
 }
 
 size_t gateway_api_count_claims(const gateway_api_parent_t *parent) {
@@ -237,7 +239,6 @@ static void accept_listener(gateway_api_planner_t *p, gateway_api_listener_t *l,
     if (l->refusal.reason) return;
     map_put(ids, l->id, l);
     l->is_accepted = true;
-    l->number = p->plan.listeners.len;
     vec_push(&p->plan.listeners, l);
 }
 

@@ -125,7 +125,6 @@ static int claim_order(const void *left, const void *right) {
 
 // A ListenerSet claims in the name of its Gateway, so that must admit it and have claims itself.
 static void claim_by_age(gateway_api_planner_t *p, gateway_api_parent_t **const *by_age) {
-    CLEANUP(map_done) map_t claims = {0};
     const size_t len = p->plan.parents.len;
     share_item_t *items = ARENA_ARRAY(&p->scratch, share_item_t, len + 1);
     for (size_t i = 0; i < len; i++) {
@@ -139,7 +138,7 @@ static void claim_by_age(gateway_api_planner_t *p, gateway_api_parent_t **const 
         if (items[i].exceeded)
             gateway_api_fail_share(p, &parent->refusal, &items[i]);
         else if (parent->is_admitted && (parent == parent->gateway || parent->gateway->listeners))
-            gateway_api_claim(p, parent, &claims);
+            gateway_api_claim(p, parent);
     }
 }
 

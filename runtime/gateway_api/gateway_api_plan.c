@@ -118,7 +118,7 @@ gateway_api_parent_t *gateway_api_find_parent(gateway_api_planner_t *p, const no
 // ---- the plan -----------------------------------------------------------------------------------
 
 gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *view) {
-    gateway_api_planner_t p = {.arena = arena, .view = view};
+    gateway_api_planner_t p = {.arena = arena, .view = view, .hosts.borrows_keys = true};
     gateway_api_add_grants(&p);
     gateway_api_add_parents(&p);
     gateway_api_open_listeners(&p);
@@ -127,6 +127,8 @@ gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *vi
     gateway_api_add_ancestors(&p);
     arena_done(&p.scratch);
     map_done(&p.parents);
+    map_done(&p.claims);
+    map_done(&p.hosts);
     map_done(&p.grants);
     map_done(&p.permits);
     map_done(&p.tenants);
@@ -146,6 +148,7 @@ void gateway_api_plan_done(gateway_api_plan_t *plan) {
     vec_done(&plan->policies);
     vec_done(&plan->backends);
     vec_done(&plan->rows);
+    vec_done(&plan->hosts);
 }
 
 void gateway_api_plan_merge(const gateway_api_plan_t *plan, ingress_plan_t *into) {
@@ -158,6 +161,10 @@ void gateway_api_plan_merge(const gateway_api_plan_t *plan, ingress_plan_t *into
     into->gateways = plan;
 }
 
+bool gateway_api_serves(const gateway_api_listener_t *listener) {
+    return listener->is_open && !listener->lacks_certificate;
+}
+
 bool gateway_api_has_certificates(const gateway_api_listener_t *listener) {
-    return listener->is_open && listener->secrets_len && !listener->lacks_certificate;
+    return gateway_api_serves(listener) && listener->secrets_len;
 }

@@ -3,10 +3,11 @@
 // The controller makes the statuses from this plan (gateway_api_status.h). Each node adds it to the
 // plan of its Ingresses, and serves both. It relies on no default and no check of the definitions.
 //
-// The table has three kinds of rows. A site is "ADDRESS:PORT", or "*:PORT" on the nodes' addresses.
+// The table has four kinds of rows. A site is "ADDRESS:PORT", or "*:PORT" on the nodes' addresses.
 //
 //     SITE             http, tls or tcp
 //     SITE|HOST        ID,MODE of the listener; "closed" is the mode of one that cannot serve
+//     ID|HOST          "closed": a route has this host at a listener that cannot serve
 //     ID|HOST|PATH     the rules, best first, separated by "!". "=" precedes an exact path
 //
 // A rule is a list of steps: "method,GET|set,x-a,b|to,1,default_web_80". Users' text is
@@ -24,8 +25,10 @@ typedef struct {
 
 typedef struct {
     gateway_api_list_t lists[GATEWAY_API_KINDS];
-    bool is_on;    // the setting `ingress`
-    bool has_pool; // each Gateway has its own address
+    bool is_on;      // the setting `ingress`
+    bool has_pool;   // each Gateway has its own address
+    bool is_partial; // a list is missing, which may protect a backend, so all listeners are closed
+    gateway_api_list_t services; // on nodes; those that are not of a Gateway may be left out
     // Keys are "NAMESPACE/NAME".
     const Core__Service *(*find_service)(void *arg, const char *key);
     const ProtobufCMessage *(*find_namespace)(void *arg, const char *name);
@@ -74,7 +77,7 @@ typedef struct {
     gateway_api_allowed_t allowed;
     const char **secret_keys;
     size_t secrets_len, routes_len;
-    size_t number;          // its place among the accepted listeners
+    size_t number;          // its place among the owners
     const void *last_route; // so that a route counts once
     gateway_api_fault_t refusal, unresolved;
     bool lacks_certificate;
@@ -82,6 +85,8 @@ typedef struct {
     bool is_accepted;         // it and its parent
     bool is_in_service;       // its port is one of the Gateway's Service
     bool is_open;             // the nodes listen on its port
+    bool is_beside_ingresses; // it has its hostname on port 80 or 443 of the nodes' addresses
+    bool has_rival;           // another Gateway has a narrower hostname on its port
     const char *closed_cause; // why the load balancer does not give it that port; may be NULL
 } gateway_api_listener_t;
 
@@ -91,6 +96,7 @@ struct gateway_api_parent {
     const node_t *spec;
     gateway_api_parent_t *gateway;     // itself, for a Gateway
     gateway_api_listener_t *listeners; // NULL: it may claim nothing
+    size_t claims_len;                 // listeners that have a port, a protocol and a hostname
     size_t listeners_len;              // 0 if it is refused for another cause than its listeners
     bool is_admitted;                  // false for a ListenerSet that its Gateway does not allow
     gateway_api_fault_t refusal;
@@ -109,6 +115,7 @@ typedef struct gateway_api_link {
     const char *reference; // the parentRef, as JSON
     const gateway_api_parent_t *gateway;
     gateway_api_fault_t refusal;
+    gateway_api_fault_t conflict; // another Gateway has one of the route's hostnames
     struct gateway_api_link *next;
 } gateway_api_link_t;
 
@@ -130,6 +137,13 @@ typedef struct {
     const char *key, *value;
 } gateway_api_row_t;
 
+// A hostname of a listener or of one of its routes, whether or not it is served. "" stands for all.
+typedef struct {
+    const gateway_api_listener_t *listener;
+    const char *name;
+    const char *route_ns; // the namespace of the oldest route; NULL: it is the listener's hostname
+} gateway_api_host_t;
+
 typedef struct gateway_api_plan {
     VEC(gateway_api_result_t) classes;
     VEC(gateway_api_parent_t *) parents;     // Gateways, then ListenerSets; oldest first
@@ -140,14 +154,18 @@ typedef struct gateway_api_plan {
     VEC(gateway_api_policy_t *) policies;
     VEC(ingress_upstream_t) backends;
     VEC(gateway_api_row_t) rows;
+    VEC(gateway_api_host_t) hosts; // only those beside the Ingresses
 } gateway_api_plan_t;
 
-// Rows, ids, keys of Secrets and backends are in the arena, but the backends borrow their Services.
-// The rest may borrow from the view.
+// Rows, hosts, ids, keys of Secrets and backends are in the arena, but the backends borrow their
+// Services. The rest may borrow from the view.
 gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *view);
 void gateway_api_plan_done(gateway_api_plan_t *plan);
 // Makes it a part of the plan of the Ingresses, which borrows it.
 void gateway_api_plan_merge(const gateway_api_plan_t *plan, ingress_plan_t *into);
+bool gateway_api_serves(const gateway_api_listener_t *listener); // false: its hosts are closed
+// Returns the next wider hostname: "a.b.c", "*.b.c", "*.c", "", NULL.
+const char *gateway_api_wider_host(arena_t *arena, const char *host);
 // Returns true if HAProxy ends TLS for the listener.
 bool gateway_api_has_certificates(const gateway_api_listener_t *listener);
 

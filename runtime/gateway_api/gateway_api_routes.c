@@ -4,6 +4,7 @@
 
 enum { PARENTS_MAX = 32, HOSTS_MAX = 1024, KEY_EXTRA_BYTES = 20 };
 enum { CHECKS_MAX = 2 * 1000 * 1000 }; // for one namespace; its newer routes are not attached
+enum { RIVAL_CHECKS = 40 };            // for the lookups of one host among other Gateways
 enum { ROW_MAX_BYTES = 64 << 10 };     // HAProxy parses a whole row for each request
 
 enum { COST_ROWS, COST_BYTES, COST_BACKENDS, COSTS };
@@ -13,7 +14,7 @@ static const share_limit_t limits[COSTS] = {
     [COST_BACKENDS] = {.what = "backends of routes", .max = 10000},
 };
 
-// A listener that serves a route.
+// A listener that serves a route, or keeps its hosts from the Ingresses while it cannot.
 typedef struct gateway_api_place {
     const gateway_api_listener_t *listener;
     struct gateway_api_place *next;
@@ -25,6 +26,7 @@ typedef struct {
     const char **hosts;             // NULL ends them; "" stands for none
     size_t places_len, hosts_bytes; // summed over all hosts at all places
     size_t hosts_len;
+    bool is_served; // at one of its places
     unsigned modes; // a bit for the mode of each listener that it is attached to
     gateway_api_rules_t rules;
 } gateway_api_route_t;
@@ -41,8 +43,8 @@ static gateway_api_tenant_t *find_tenant(gateway_api_planner_t *p, const char *n
     gateway_api_tenant_t *tenant = map_get(&p->tenants, ns);
     if (tenant) return tenant;
     map_put(&p->tenants, ns, tenant = ARENA_NEW(p->arena, gateway_api_tenant_t));
-    tenant->is_judged = ARENA_ARRAY(p->arena, bool, p->plan.listeners.len + 1);
-    tenant->is_allowed = ARENA_ARRAY(p->arena, bool, p->plan.listeners.len + 1);
+    tenant->is_judged = ARENA_ARRAY(p->arena, bool, p->plan.owners.len + 1);
+    tenant->is_allowed = ARENA_ARRAY(p->arena, bool, p->plan.owners.len + 1);
     return tenant;
 }
 
@@ -75,7 +77,8 @@ static bool add_place(gateway_api_planner_t *p, gateway_api_route_t *route,
         len += !!host;
         bytes += strlen(or_empty(host));
     }
-    if (!len || !l->is_open || l->lacks_certificate) return len;
+    if (!len || !(gateway_api_serves(l) || l->is_beside_ingresses)) return len;
+    route->is_served |= gateway_api_serves(l);
     route->places_len += len;
     route->hosts_bytes += bytes;
     const gateway_api_place_t place = {.listener = l, .next = route->places};
@@ -83,39 +86,79 @@ static bool add_place(gateway_api_planner_t *p, gateway_api_route_t *route,
     return true;
 }
 
+typedef enum { NO_LISTENER, NOT_ALLOWED, NO_HOST, TAKEN, ATTACHED } gateway_api_outcome_t;
+
+static gateway_api_outcome_t attach_to(gateway_api_planner_t *p, gateway_api_tenant_t *tenant,
+                                       const gateway_api_object_t *object,
+                                       gateway_api_route_t *route, gateway_api_listener_t *l) {
+    if (!(l->kinds & 1U << object->kind) || !judge_namespace(p, tenant, object->ns, l))
+        return NOT_ALLOWED;
+    tenant->checks += route->hosts_len;
+    if (l->last_route != object->message && !add_place(p, route, l)) return NO_HOST;
+    l->last_route = object->message;
+    return ATTACHED;
+}
+
+// Returns false if other Gateways get all of the route's hosts at the listener.
+static bool check_rivals(gateway_api_planner_t *p, gateway_api_tenant_t *tenant,
+                         const gateway_api_route_t *route, const gateway_api_listener_t *l,
+                         gateway_api_fault_t *conflict) {
+    if (!l->has_rival) return true;
+    bool has_host = false;
+    for (const char **one = route->hosts; *one; one++) {
+        const char *host = shared_host(l, *one);
+        if (!host) continue;
+        tenant->checks += RIVAL_CHECKS;
+        if (tenant->checks > CHECKS_MAX) return true;
+        const gateway_api_listener_t *rival = gateway_api_find_rival(p, l, host);
+        has_host |= !rival;
+        if (rival)
+            gateway_api_fail(p, conflict, "HostnameConflict",
+                             "listener %.253s of Gateway %s/%s has the hostname %s; give each "
+                             "Gateway an address with `troupe config set loadBalancer=RANGE`",
+                             rival->name, rival->parent->gateway->object.ns,
+                             rival->parent->gateway->object.name, host);
+    }
+    return has_host;
+}
+
+// Returns the link's refusal, and sets its conflict.
 static gateway_api_fault_t attach(gateway_api_planner_t *p, const gateway_api_object_t *object,
-                                  gateway_api_route_t *route, const node_t *reference) {
+                                  gateway_api_route_t *route, const node_t *reference,
+                                  gateway_api_fault_t *conflict) {
     static const gateway_api_fault_t outcomes[] = {
-        {"NoMatchingParent", "the parent has no accepted listener with this name and port"},
-        {"NotAllowedByListeners", "no listener allows this kind of route from this namespace"},
-        {"NoMatchingListenerHostname", "no listener has a hostname in common with this route"},
-        {0},
+        [NO_LISTENER] = {"NoMatchingParent",
+                         "the parent has no accepted listener with this name and port"},
+        [NOT_ALLOWED] = {"NotAllowedByListeners",
+                         "no listener allows this kind of route from this namespace"},
+        [NO_HOST] = {"NoMatchingListenerHostname",
+                     "no listener has a hostname in common with this route"},
+        [ATTACHED] = {},
     };
-    enum { NO_LISTENER, NOT_ALLOWED, NO_HOST, ATTACHED } best = NO_LISTENER;
+    gateway_api_outcome_t best = NO_LISTENER;
     gateway_api_parent_t *parent = gateway_api_find_parent(p, reference, object->ns);
     gateway_api_tenant_t *tenant = find_tenant(p, object->ns);
     if (tenant->checks > CHECKS_MAX)
         return (gateway_api_fault_t){SHARE_EVENT_REASON,
                                      "the routes of this namespace have too many hostnames at too "
                                      "many listeners; name a listener with sectionName"};
-    tenant->checks += parent->listeners_len;
-    for (size_t i = 0; i < parent->listeners_len; i++) {
+    tenant->checks += parent->claims_len;
+    for (size_t i = 0; i < parent->claims_len; i++) {
         gateway_api_listener_t *l = &parent->listeners[i];
-        if (l->refusal.reason || gateway_api_number(reference, "port", l->port) != l->port ||
+        if (!l->is_owner || gateway_api_number(reference, "port", l->port) != l->port ||
             !streq(gateway_api_text(reference, "sectionName", l->name), l->name))
             continue;
-        if (best < NOT_ALLOWED) best = NOT_ALLOWED;
-        if (!(l->kinds & 1U << object->kind) || !judge_namespace(p, tenant, object->ns, l))
-            continue;
-        if (best < NO_HOST) best = NO_HOST;
-        tenant->checks += route->hosts_len;
-        if (l->last_route != object->message && !add_place(p, route, l)) continue;
-        l->routes_len += l->last_route != object->message;
-        l->last_route = object->message;
-        route->modes |= 1U << l->mode;
-        best = ATTACHED;
+        const bool is_new = l->last_route != object->message;
+        gateway_api_outcome_t outcome = attach_to(p, tenant, object, route, l);
+        if (!l->is_accepted) continue;
+        if (outcome == ATTACHED) {
+            l->routes_len += is_new;
+            route->modes |= 1U << l->mode;
+            if (!check_rivals(p, tenant, route, l, conflict)) outcome = TAKEN;
+        }
+        if (best < outcome) best = outcome;
     }
-    return outcomes[best];
+    return best == TAKEN ? *conflict : outcomes[best];
 }
 
 // Returns NULL if one is not valid.
@@ -150,7 +193,7 @@ static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
         link->reference = arena_strdup(p->arena, json.at);
         link->gateway = parent->gateway;
         if (route->hosts)
-            link->refusal = attach(p, &result->object, route, reference);
+            link->refusal = attach(p, &result->object, route, reference, &link->conflict);
         else
             gateway_api_fail(p, &link->refusal, "UnsupportedValue", "a hostname is not valid");
         end = &link->next;
@@ -166,7 +209,11 @@ static share_item_t costs_of(const gateway_api_object_t *object, const gateway_a
         item.costs[COST_BYTES] +=
             route->hosts_bytes + route->places_len * (KEY_EXTRA_BYTES + strlen(m->path) + m->bytes);
     }
-    for (const gateway_api_use_t *use = route->rules.uses; use && route->places; use = use->next)
+    if (!route->rules.matches) {
+        item.costs[COST_ROWS] = route->places_len;
+        item.costs[COST_BYTES] = route->hosts_bytes + route->places_len * KEY_EXTRA_BYTES;
+    }
+    for (const gateway_api_use_t *use = route->rules.uses; use && route->is_served; use = use->next)
         imap_put(&backends, (uintptr_t)use->backend, &backends);
     item.costs[COST_BACKENDS] = imap_len(&backends);
     return item;
@@ -214,7 +261,7 @@ static bool add_candidates(gateway_api_planner_t *p, const gateway_api_route_t *
     const size_t first = all->len;
     bool fits = true;
     for (const gateway_api_place_t *place = route->places; place; place = place->next)
-        for (const char **host = route->hosts; *host; host++)
+        for (const char **host = route->hosts; *host && gateway_api_serves(place->listener); host++)
             add_matches(p, route, place->listener, shared_host(place->listener, *host), all);
     for (size_t i = first; i < all->len; i++) {
         size_t *bytes = row_bytes(p, sizes, all->at[i].key);
@@ -228,9 +275,17 @@ static bool add_candidates(gateway_api_planner_t *p, const gateway_api_route_t *
     return fits;
 }
 
-static void use_backends(const gateway_api_route_t *route, map_t *backends) {
-    for (const gateway_api_use_t *use = route->rules.uses; use && route->places; use = use->next)
+static void use_route(gateway_api_planner_t *p, const gateway_api_route_t *route, const char *ns,
+                      map_t *backends) {
+    for (const gateway_api_use_t *use = route->rules.uses; use && route->is_served; use = use->next)
         map_put(backends, use->backend->name, (void *)use->backend);
+    gateway_api_host_t host = {.route_ns = arena_strdup(p->arena, ns)};
+    for (const gateway_api_place_t *place = route->places; place; place = place->next)
+        for (const char **one = route->hosts; *one; one++) {
+            host.listener = place->listener;
+            host.name = shared_host(place->listener, *one);
+            if (host.name) gateway_api_add_host(p, host);
+        }
 }
 
 static const char *steps_of(arena_t *arena, const gateway_api_candidate_t *one) {
@@ -283,7 +338,7 @@ void gateway_api_add_routes(gateway_api_planner_t *p) {
         if (items[i].exceeded)
             gateway_api_fail_share(p, &p->plan.routes.at[i].refusal, &items[i]);
         else if (add_candidates(p, &routes[i], &candidates, &sizes))
-            use_backends(&routes[i], &backends);
+            use_route(p, &routes[i], all[i].ns, &backends);
         else
             gateway_api_fail(p, &p->plan.routes.at[i].refusal, "TooManyRules",
                              "the rules for one hostname and path may have at most %d KiB",

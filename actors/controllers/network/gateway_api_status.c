@@ -234,6 +234,7 @@ static void add_link(gateway_api_writer_t *w, const gateway_api_result_t *result
     add_check(w, "ResolvedRefs", result->unresolved);
     if (result->partial.reason && !refusal.reason)
         add_condition(w, "PartiallyInvalid", "True", result->partial);
+    if (link->conflict.reason) add_condition(w, "Conflicted", "True", link->conflict);
     end_conditions(w);
     json_addf(&w->out, "}");
 }

@@ -24,6 +24,7 @@ void certificate_names_apply(arena_t *arena, ingress_plan_t *plan, certificate_n
     for (size_t i = 0; i < plan->certificates.len; i++) {
         const ingress_certificate_t *one = &plan->certificates.at[i];
         map_put(&covered, one->host, &covered);
+        if (!*one->host) plan->default_names = names_of(arg, one->secret_key);
         if (!map_put(&seen, one->secret_key, &seen) || !*one->host)
             index_names(arena, one, names_of(arg, one->secret_key), &offered, &covered);
     }

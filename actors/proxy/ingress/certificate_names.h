@@ -8,6 +8,7 @@
 // Returns the DNS names in a Secret's certificate, each followed by a space.
 typedef const char *certificate_names_fn(void *arg, const char *secret_key);
 
-// Adds to the plan's certificates. A host belongs to the namespace of its oldest Ingress.
+// Adds to the plan's certificates, and sets its `default_names`. A host belongs to the namespace of
+// its oldest Ingress.
 void certificate_names_apply(arena_t *arena, ingress_plan_t *plan, certificate_names_fn *names_of,
                              void *arg);

@@ -43,14 +43,27 @@ local function find_site(address, port)
   return site, get(site)
 end
 
--- Returns the id, the mode and the hostname. For the hosts in `yields`, a certificate of an Ingress
--- goes first.
-local function find_listener(site, hosts, yields)
+-- Returns the value of the most specific row PREFIX|HOST, and that host.
+local function find_host(prefix, hosts)
   for _, host in ipairs(hosts) do
-    if yields[host] and get('ingress|' .. host) then return end
-    local found = get(site .. '|' .. host)
-    if found then return found:match('^%x+'), found:match('%a+$'), host end
+    local value = get(prefix .. '|' .. host)
+    if value then return value, host end
   end
+end
+
+-- Returns the id, the mode and the hostname.
+local function find_listener(site, hosts)
+  local found, host = find_host(site, hosts)
+  if found then return found:match('^%x+'), found:match('%a+$'), host end
+end
+
+-- Returns the owner of the name's TLS (shared_hosts.h), or nil at a site without Ingresses.
+local function find_tls_owner(site, hosts)
+  if site ~= '*:443' then return end
+  local name = hosts[1]
+  local parent = name:match('%..*')
+  return get('tls|' .. (name == '' and '-' or name)) or parent and get('tls|' .. parent) or
+    find_host('tls', hosts)
 end
 
 -- ---- connections --------------------------------------------------------------------------------
@@ -70,20 +83,6 @@ local function choose_stream(id, hosts)
   end
 end
 
--- Returns the wildcard by which an Ingress may have the name, or the name if a Gateway has exactly it.
-local function ingress_wildcard(hosts)
-  return #hosts > 2 and not get('443|' .. hosts[1]) and hosts[2] or hosts[1]
-end
-
-local function is_named(name, wildcard) return get('named|' .. name) or get('named|' .. wildcard) end
-
--- Returns true if an Ingress goes before the listener without a certificate for the name
--- (shared_hosts.h). A client that sends no name may want any Ingress.
-local function is_of_ingress(name, wildcard, mode)
-  if name == '' then return mode ~= 'https' and get('named|') end
-  return mode ~= 'https' and (get('secure|' .. name) or get('secure|' .. wildcard))
-end
-
 -- Returns nil while it needs the name from the TLS handshake.
 local function choose_connection(txn, has_hello)
   local port = txn.f:dst_port()
@@ -92,10 +91,9 @@ local function choose_connection(txn, has_hello)
   if kind ~= 'tls' and kind ~= 'tcp' then return kind and 'plain' or other end
   if kind == 'tls' and not has_hello then return end
   local hosts = hosts_of(has_hello and (txn.f:req_ssl_sni() or ''):lower() or '')
-  local name, is_shared = hosts[1], site == '*:443'
-  local wildcard = ingress_wildcard(hosts)
-  local id, mode = find_listener(site, hosts, {[name] = is_shared, [wildcard] = is_shared})
-  if not id or mode == 'closed' or is_shared and is_of_ingress(name, wildcard, mode) then return other end
+  local id, mode = find_listener(site, hosts)
+  local owner = find_tls_owner(site, hosts)
+  if not id or mode == 'closed' or owner == 'ingress' or owner == 'free' then return other end
   if mode == 'https' then return id end
   local backend = choose_stream(id, hosts)
   return backend and mode == 'terminate' and id or backend or other
@@ -301,7 +299,7 @@ local function answer(r, status)
 end
 
 -- Returns without a backend if no rule matches. A request on the TLS connection of a listener is for
--- that listener alone, unless it also has a host of an Ingress. Then the first call only sets
+-- that listener alone, unless an Ingress serves HTTPS for the host. Then the first call only sets
 -- `req.is_lent`, and the request is looked up like one on a connection of the Ingresses.
 local function route(txn)
   local address, port, socket = txn:get_var('req.place'):match('^(.*):(%d+)|(.*)')
@@ -309,18 +307,14 @@ local function route(txn)
   local function refuse(status) txn:done(txn:reply({status = status})) end
   if #host > 253 then return refuse(400) end
   local hosts, site = hosts_of(host), find_site(address, port)
-  local id, mode, hostname = find_listener(site, hosts, {})
-  local is_shared = site == '*:443' and get('named|')
-  local has_ingress = is_shared and host ~= '' and is_named(host, ingress_wildcard(hosts))
+  local id, mode, hostname = find_listener(site, hosts)
+  local owner = find_tls_owner(site, hosts)
   if #socket == ID_LEN and not txn:get_var('req.is_lent') then
-    if id ~= socket then return refuse((id or is_shared) and 421 or 404) end
-    if has_ingress then return assert(txn:set_var('req.is_lent', 1)) end
+    if id ~= socket or owner == 'free' then return refuse((id or owner) and 421 or 404) end
+    if owner == 'ingress' or owner == 'lent' then return assert(txn:set_var('req.is_lent', 1)) end
   end
-  if mode ~= 'http' and mode ~= 'https' then
-    if not id or hostname == '' then return end
-    if mode == 'closed' then return refuse(404) end
-    return not has_ingress and refuse(421)
-  end
+  if mode == 'closed' then return (hostname ~= '' or find_host(id, hosts)) and refuse(404) end
+  if mode ~= 'http' and mode ~= 'https' then return id and owner == 'listener' and refuse(421) end
   local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}
   if not find_rule(r, id, hosts) then return end
   if r.is_fenced then return answer(r, r.failure or 500) end

@@ -107,11 +107,11 @@ static gateway_api_follow_state_t find_state(gateway_api_follow_t *self, actor_t
     if (is_synced) return GATEWAY_API_FOLLOW_READY;
     if (refused && !self->give_up_ms) self->give_up_ms = actor_now_ms(me) + REFUSED_WAIT_MS;
     if (!self->give_up_ms || actor_now_ms(me) < self->give_up_ms) return GATEWAY_API_FOLLOW_WAITING;
-    if (refused && self->state != GATEWAY_API_FOLLOW_NONE)
+    if (refused && self->state != GATEWAY_API_FOLLOW_PARTIAL)
         log_warn(actor_address(me),
                  "this node serves no Gateway, because it cannot list %s; check their definition",
                  informer_kind(refused)->plural);
-    return GATEWAY_API_FOLLOW_NONE;
+    return GATEWAY_API_FOLLOW_PARTIAL;
 }
 
 void gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me) {
@@ -167,12 +167,17 @@ static const char *secret_problem(void *arg, const char *key) {
 const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
                                                   const network_settings_t *settings) {
     if (!self->informers[PUBLISHED]) self->is_dirty = false;
-    if (self->state != GATEWAY_API_FOLLOW_READY) return NULL;
+    const bool is_partial = self->state == GATEWAY_API_FOLLOW_PARTIAL;
+    if (self->state != GATEWAY_API_FOLLOW_READY && !is_partial) return NULL;
     if (!self->is_dirty) return &self->plan;
-    self->is_dirty = false;
+    self->is_dirty = is_partial;
     drop_plan(self);
+    const records_t balancers = informer_by(self->services, 0, LOAD_BALANCER_INDEX_KEY);
     gateway_api_view_t view = {.is_on = true,
                                .has_pool = settings->pool.len,
+                               .is_partial = is_partial,
+                               .services = {.at = records_objects(&self->arena, balancers),
+                                            .len = balancers.len},
                                .find_service = find_service,
                                .find_namespace = find_namespace,
                                .secret_problem = secret_problem,

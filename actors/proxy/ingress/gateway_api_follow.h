@@ -9,8 +9,9 @@
 enum { GATEWAY_API_FOLLOW_TAGS = GATEWAY_API_KINDS + 2, GATEWAY_API_VERSION_BYTES = 64 };
 
 typedef enum {
-    GATEWAY_API_FOLLOW_NONE, // there are no Gateways, or a kind cannot be listed
+    GATEWAY_API_FOLLOW_NONE, // there are no Gateways
     GATEWAY_API_FOLLOW_WAITING,
+    GATEWAY_API_FOLLOW_PARTIAL, // a kind cannot be listed
     GATEWAY_API_FOLLOW_READY,
 } gateway_api_follow_state_t;
 
@@ -39,11 +40,12 @@ bool gateway_api_follow_timer(gateway_api_follow_t *self, actor_t *me, uint64_t 
 void gateway_api_follow_on_service(void *self, const record_t *was, const record_t *is);
 
 // Starts the watches, and sets `state`. A plan without one kind could open what that kind protects.
-// So if a list stays refused, the node serves no Gateway, and goes on with its Ingresses.
+// So if a list stays refused, the node closes all listeners, and goes on with its Ingresses.
 void gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me);
 // Ends them, and frees everything. It can be started again.
 void gateway_api_follow_stop(gateway_api_follow_t *self, actor_t *me);
 const Core__ConfigMap *gateway_api_follow_published(const gateway_api_follow_t *self); // or NULL
-// Returns NULL unless it is ready. Only what the plan has in its arena outlasts the round.
+// Returns NULL while there are no Gateways, or it waits. Only what the plan has in its arena
+// outlasts the round.
 const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
                                                   const network_settings_t *settings);

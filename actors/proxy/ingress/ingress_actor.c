@@ -387,13 +387,14 @@ static void report_lost_hosts(actor_t *me, ingress_t *self, const ingress_plan_t
     if (loss && !map_len(&self->reported_losses)) actor_timer(me, TAG_LOSSES, REPORT_AGAIN_MS);
     for (; loss; loss = loss->next) {
         const gateway_api_object_t *parent = &loss->listener->parent->object;
+        const ProtobufCMessage *loser = loss->ingress ? &loss->ingress->base : parent->message;
         const char *key =
-            arena_printf(arena, "%s %s", or_empty(object_meta_read(parent->message)->uid),
-                         loss->message);
+            arena_printf(arena, "%s %s", or_empty(object_meta_read(loser)->uid), loss->message);
         map_put(&reported, key, self);
         if (!map_get(&self->reported_losses, key))
-            recorder_event(&self->recorder, me, &self->gateways.kinds[parent->kind],
-                           parent->message, NULL, EVENT_WARNING, "HostTaken", "%s", loss->message);
+            recorder_event(&self->recorder, me,
+                           loss->ingress ? &ingress_kind : &self->gateways.kinds[parent->kind],
+                           loser, NULL, EVENT_WARNING, "HostTaken", "%s", loss->message);
     }
     map_done(&self->reported_losses);
     self->reported_losses = reported;

@@ -1,27 +1,32 @@
-// shared_hosts - divides hosts between Ingresses and the listeners on the nodes' ports 80 and 443.
-// Pure.
+// shared_hosts - divides names between Ingresses and the listeners on the nodes' ports 80 and 443.
+// Pure. gateway_api.lua only looks the result up.
 //
-// An Ingress takes a TLS name from a TLS listener of its own namespace only if it asks for TLS for
-// that name. An HTTPS listener passes requests on, so it loses a name only to a certificate of a
-// `tls` entry.
-// gateway_api.lua applies these rows:
+// Requests go to exact hosts first and to Ingresses without a host last. Otherwise Ingresses go
+// before Gateways. A TLS connection has one owner, which depends on its server name:
 //
-//     named|HOST      an Ingress has rules for the host. "named|" exists while any one has rules
-//     secure|HOST     that Ingress goes before a TLS listener
-//     ingress|HOST    the certificate of the Ingresses goes before all listeners
-//     PORT|HOST       an exact host of a Gateway, which goes before the wildcard of an Ingress
+//     ingress    an Ingress has a certificate for the name in its `tls`. Or it serves HTTPS there,
+//                and has not given the name to a route of its own namespace
+//     lent       an Ingress serves HTTPS there, but only the HTTPS listener has a certificate
+//     free       no Gateway has the name, so the Ingresses without a host get it
+//     listener   all other names
+//
+// The table gets these rows. A class without a row has the owner of the next wider one:
+//
+//     tls|CLASS   "-" (no server name), "a.b.c", ".b.c" (one more label), "*.b.c", "*.c", or ""
+//     PORT|HOST   an exact host of a Gateway, which goes before the wildcard of an Ingress
 #pragma once
 #include "runtime/gateway_api/gateway_api_plan.h"
 
 typedef struct shared_hosts_loss {
     const gateway_api_listener_t *listener;
+    const Networking__Ingress *ingress; // it has lost to the listener; NULL: the listener has lost
     const char *message;
     const struct shared_hosts_loss *next;
 } shared_hosts_loss_t;
 
 typedef struct {
     const char *rows;                  // lines of the table
-    const shared_hosts_loss_t *losses; // the first few of each listener
+    const shared_hosts_loss_t *losses; // the first few for each listener
 } shared_hosts_t;
 
 // The plan must have Gateways.

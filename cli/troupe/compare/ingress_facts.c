@@ -150,6 +150,8 @@ static gateway_api_plan_t plan_gateways(arena_t *arena, ingress_wanted_t *found)
     const wanted_world_t *world = found->world;
     gateway_api_view_t view = {.is_on = true,
                                .has_pool = world->settings.pool.len,
+                               .services = {.at = (const void *)world->services.at,
+                                            .len = world->services.len},
                                .find_service = find_service,
                                .find_namespace = find_namespace,
                                .secret_problem = secret_problem,

@@ -82,6 +82,7 @@ typedef struct {
     VEC(ingress_certificate_t) certificates;
     VEC(ingress_warning_t) warnings;
     bool has_schemes; // an Ingress is only for port 80, so each port has its own routes and fences
+    const char *default_names; // in the default certificate, each before a space; the node sets it
     const struct gateway_api_plan *gateways; // NULL: there are none
 } ingress_plan_t;
 

@@ -95,6 +95,7 @@ await 15 is '^8002 ' fetch http://shop/
 await 15 is '^8002 ' fetch http://any/default
 check "the default certificate does not replace that of a listener" is CN=listener subject https://shop/
 ctl delete ingress/bare ingress/default gateway/thief tlsroute/thief > /dev/null
+await 15 is CN=listener subject https://any.wild/
 route exact.wild "{$(to 8001)}"
 apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: wild}, spec: {tls: [{secretName: ingress}],
     rules: [{host: "*.wild", http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
@@ -103,6 +104,11 @@ check "and gets the requests" is '^8002 ' fetch http://any.wild/
 check "but an exact host of a route goes first" is '^8001 ' fetch http://exact.wild/
 check "also with HTTPS" is '^8001 ' fetch https://exact.wild/
 check "and with the listener's certificate" is CN=listener subject https://exact.wild/
+ctl patch gateway web --type=merge -p '{"spec":{"tls":{"frontend":{}}}}' > /dev/null
+for scheme in http https; do soon "the wildcard does not get it while the Gateway is refused ($scheme)" ' 404$' fetch $scheme://exact.wild/; done
+check "but keeps its other hosts" is '^8002 ' fetch http://any.wild/
+ctl patch gateway web --type=merge -p '{"spec":{"tls":null}}' > /dev/null
+await 15 is '^8001 ' fetch https://exact.wild/
 ctl delete ingress/wild httproute/exact.wild > /dev/null
 apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: rest}, spec: {defaultBackend: {service: {name: echo, port: {number: 8002}}},
     rules: [{host: lent, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
@@ -110,9 +116,16 @@ await 15 is '^8002 ' fetch http://any/
 soon "a listener lends its certificate to a host of an Ingress" CN=listener subject https://lent/
 check "which gets the requests" is '^8002 ' fetch https://lent/
 check "a listener's connection is not for the host of another listener" is ' 421$' fetch -H 'Host: pod' https://shop/
-check "nor for a default backend" is ' 404$' fetch -H 'Host: any' https://shop/
+check "nor for a default backend" is ' 421$' fetch -H 'Host: any' https://shop/
+check "which gets the names that no route has" is '^8002 ' fetch https://any/
+route all "{$(to 8001)}"
+ctl patch httproute all --type=merge -p '{"spec":{"hostnames":null}}' > /dev/null
+soon "until a route has no hostname" '^8001 ' fetch https://any/
+soon "and then the Ingress gets an event" 'HostTaken .*rest .*a route of Gateway default/web has no hostname' ctl get events
+ctl delete httproute all > /dev/null
 check "nor is a connection of the Ingresses for a host that is passed through" is ' 421$' fetch -H 'Host: pod' https://old/
 ctl delete ingress rest > /dev/null
+soon "a client without a server name reaches an Ingress behind a listener" '^8002 ' fetch -H 'Host: old' "https://$AT/"
 if [ "$(ulimit -Hn)" -ge 20000 ]; then
     ip -n "$LAB-lan" address add "$NET.2/24" dev br0
     for ports in '443:4400 80:6000' '80:6000 443:4400' '9000:4400 8080:6000'; do
@@ -156,13 +169,15 @@ ctl -n poor delete gateway all refused > /dev/null
 put Gateway wide 'gatewayClassName: troupe, listeners: [{name: a, port: 8092, protocol: HTTP}]'
 put HTTPRoute wide "parentRefs: [{name: wide}], rules: [{$(to 8002)}]"
 await 15 is '^8002 ' fetch http://any:8092/
+put HTTPRoute hidden "parentRefs: [{name: wide}], hostnames: [named], rules: [{$(to 8002)}]"
+soon "a route names the Gateway that has its host" '^Accepted=False HostnameConflict .*default/named' conditions httproute/hidden '.parents[0]'
 ctl patch service named-troupe -p '{"spec":{"loadBalancerSourceRanges":["10.9.0.0/16"]}}' > /dev/null
 soon "a wider listener does not get the host of a closed one" ' 404$' fetch http://named:8092/
 ctl patch service named-troupe -p '{"spec":{"loadBalancerSourceRanges":null}}' > /dev/null
 await 15 is '^8001 ' fetch http://named:8092/
 ctl patch gateway named --type=merge -p '{"spec":{"tls":{"frontend":{}}}}' > /dev/null
 soon "nor that of a Gateway that is refused later" ' 404$' fetch http://named:8092/
-ctl delete gateway/named gateway/wide httproute/named httproute/wide > /dev/null
+ctl delete gateway/named gateway/wide httproute/named httproute/wide httproute/hidden > /dev/null
 await 15 is '^0$' on w1 sh -c 'ss -ltn | grep -c ":8092 "'
 
 # ---- changes ----------------------------------------------------------------------------------------------
@@ -266,8 +281,9 @@ serve_kind() { ctl patch crd tcproutes.gateway.networking.k8s.io --type=json -p 
 serve_kind false
 kill_actors w1
 apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: meanwhile}, spec: {
-    rules: [{host: meanwhile, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
+    defaultBackend: {service: {name: echo, port: {number: 8002}}}, rules: [{host: meanwhile, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8002}}}}]}}]}}'
 check "a kind that cannot be listed stops no Ingress" until_true 30 is '^8002 ' fetch http://meanwhile/
+check "the hosts of Gateways are closed meanwhile" is ' 404$' fetch http://shop/
 serve_kind true
 check "and the Gateways return with it" until_true 30 is '^8001 ' fetch http://shop/
 ctl delete ingress meanwhile > /dev/null
@@ -290,6 +306,9 @@ for name in web second; do soon "Gateway $name gets an address" "^$NET.2[01][0-9
 AT=$(address_of second)
 WAIT=2 soon "each address has the routes of its Gateway" '^8002 ' fetch http://shop/
 WAIT=2 check "and only its ports" is ' 000$' fetch http://shop:8080/
+put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: UDP}]'
+WAIT=2 await 15 is ' 404$' fetch http://shop/
+WAIT=2 check "an address without a valid listener has no Ingress" is ' 404$' fetch http://old/
 put Gateway second 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}],
     infrastructure: {annotations: {service.beta.kubernetes.io/load-balancer-source-ranges: 10.9.0.0/16}}'
 soon "source ranges are refused" '^Programmed=False Invalid .*source ranges' conditions gateway/second

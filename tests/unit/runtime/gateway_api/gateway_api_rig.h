@@ -64,12 +64,16 @@ static const char *rig_find_bundle(void *arg, const char *key) {
     return has_suffix(key, "/good") ? "PEM" : pem.at;
 }
 
-static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {
+// Takes `has_pool`, `is_partial` and `services` from `more`.
+static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_api_view_t more) {
     nodes_t all;
     why_t why;
     cr_assert_eq(node_parse_yaml(arena, yaml, strlen(yaml), SIZE_MAX, SIZE_MAX, &all, &why), ERR_OK,
                  "%s", why.text);
     gateway_api_view_t view = {.is_on = true,
+                               .has_pool = more.has_pool,
+                               .is_partial = more.is_partial,
+                               .services = more.services,
                                .find_service = rig_find_service,
                                .find_namespace = rig_find_namespace,
                                .secret_problem = rig_secret_problem,
@@ -93,4 +97,8 @@ static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {
         }
     }
     return gateway_api_plan(arena, &view);
+}
+
+static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {
+    return rig_plan_of(arena, yaml, (gateway_api_view_t){});
 }

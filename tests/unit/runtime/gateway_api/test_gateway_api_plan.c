@@ -11,8 +11,10 @@ static void add_fault(text_t *out, const char *name, const char *what, gateway_a
 }
 
 static void add_result(text_t *out, const gateway_api_result_t *one) {
-    for (const gateway_api_link_t *link = one->links; link; link = link->next)
+    for (const gateway_api_link_t *link = one->links; link; link = link->next) {
         add_fault(out, one->object.name, "", link->refusal);
+        add_fault(out, one->object.name, "conflict ", link->conflict);
+    }
     add_fault(out, one->object.name, "", one->refusal);
     add_fault(out, one->object.name, "unresolved ", one->unresolved);
     add_fault(out, one->object.name, "partly ", one->partial);
@@ -111,8 +113,9 @@ Test(gateway_api_plan, a_backend_of_another_namespace_needs_its_grant)
 Test(gateway_api_plan, a_listener_without_its_certificate_serves_no_route)
 {
     expect_plan(SECURE("{name: good}"), "a|| fail\n");
-    expect_plan(SECURE("{name: good}, {name: bad}"), "a unresolved InvalidCertificateRef\n");
-    expect_plan(SECURE("{namespace: e, name: good}"), "a unresolved RefNotPermitted\n");
+    expect_plan(SECURE("{name: good}, {name: bad}"),
+                "a unresolved InvalidCertificateRef\na| closed\n");
+    expect_plan(SECURE("{namespace: e, name: good}"), "a unresolved RefNotPermitted\na| closed\n");
     expect_plan(SECURE("{namespace: e, name: good}") GRANT("Gateway", "kind: Secret"),
                 "a|| fail\n");
 }
@@ -253,6 +256,55 @@ Test(gateway_api_plan, an_owner_that_cannot_serve_keeps_its_hosts_closed)
         text_addf(&yaml, GATEWAY("g%d", LISTENER("a", "hostname: h%d"), ""), i, i);
     text_add(&yaml, GATEWAY("g", SHOP, ""));
     expect_closed(yaml.at);
+}
+
+static bool has_row(const char *yaml, gateway_api_view_t view, const char *end) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan_of(&arena, yaml, view);
+    bool found = false;
+    for (size_t i = 0; i < plan.rows.len; i++)
+        found |=
+            has_suffix(arena_printf(&arena, "%s %s", plan.rows.at[i].key, plan.rows.at[i].value),
+                       end);
+    return found;
+}
+
+Test(gateway_api_plan, the_hosts_of_routes_stay_closed_while_their_listener_cannot_serve)
+{
+#define REFUSED CLASS GATEWAY("g", LISTENER("a", ""), "tls: {frontend: {}}")
+    const gateway_api_view_t whole = {}, partial = {.is_partial = true};
+    cr_expect(has_row(REFUSED ROUTE("d", "r", "hostnames: [shop]"), whole, "|shop closed"));
+    cr_expect_not(has_row(REFUSED ROUTE("e", "r", "hostnames: [shop]"), whole, "|shop closed"));
+    cr_expect(has_row(WEB ROUTE("d", "r", "hostnames: [shop]"), partial, "|shop closed"));
+    cr_expect_not(has_row(WEB ROUTE("d", "r", "hostnames: [shop]"), partial, "fail"));
+    cr_expect_not(has_row(WEB ROUTE("d", "r", "hostnames: [shop]"), whole, "closed"));
+    ASSERT_NO_LEAKS();
+}
+
+Test(gateway_api_plan, the_address_of_a_service_is_a_site_without_its_gateway)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    const Core__Service *service = rig_find_service(&arena, "d/g-troupe");
+    const ProtobufCMessage *all[] = {&service->base};
+    const gateway_api_view_t view = {.has_pool = true, .services = {.at = all, .len = 1}};
+    cr_expect_not(has_row(CLASS, view, ":80 http"), "it still has the addresses of the nodes");
+    service->status->conditions[0]->reason = "Announced";
+    cr_expect(has_row(CLASS, view, "10.0.0.1:80 http") && has_row(CLASS, view, "10.0.0.1:443 tls"));
+}
+
+Test(gateway_api_plan, a_route_reports_the_hosts_that_an_older_gateway_takes)
+{
+#define OLDER                                                                          \
+    CLASS GATEWAY_API_OBJECT("Gateway", "e", "old",                                    \
+                             "spec: {gatewayClassName: troupe, listeners: [" LISTENER( \
+                                 "o", "hostname: '*.x'") "]}") GATEWAY("g", LISTENER("a", ""), "")
+    expect_plan(OLDER ROUTE("d", "r", "hostnames: [a.b.x]"),
+                "r HostnameConflict\nr conflict HostnameConflict\na|a.b.x| fail\n");
+    expect_plan(OLDER ROUTE("d", "r", "hostnames: ['*.x', z]"),
+                "r conflict HostnameConflict\na|*.x| fail\na|z| fail\n");
+    expect_plan(OLDER ROUTE("d", "r", "hostnames: [x]"), "a|x| fail\n");
+    expect_plan(OLDER ROUTE("d", "r", ""), "a|| fail\n");
+    ASSERT_NO_LEAKS();
 }
 
 Test(gateway_api_plan, a_listener_set_that_is_not_admitted_claims_nothing)

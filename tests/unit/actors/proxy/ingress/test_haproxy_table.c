@@ -67,21 +67,6 @@ Test(haproxy_table, a_listener_loads_only_the_names_that_choose_a_certificate)
                      "/i/certificates/id.pem a.b *.c\n/i/certificates/id.pem a.b *.c\n");
 }
 
-Test(haproxy_table, the_default_certificate_of_ingresses_stays_that_of_their_hosts)
-{
-    CLEANUP(arena_done) arena_t arena = {0};
-    const gateway_api_plan_t gateways = {0};
-    ingress_route_t route = {.host = "shop"};
-    ingress_certificate_t fallback = {.host = ""};
-    ingress_plan_t plan = {.gateways = &gateways, .routes = {.at = &route, .len = 1}};
-    cr_expect_str_eq(haproxy_table_render(&arena, &plan),
-                     "named|shop tls\nsecure|shop tls\nnamed| tls\n");
-    plan.certificates.at = &fallback;
-    plan.certificates.len = 1;
-    cr_expect_str_eq(haproxy_table_render(&arena, &plan),
-                     "named|shop tls\ningress|shop tls\nsecure|shop tls\nnamed| tls\n");
-}
-
 Test(haproxy_table, rows_are_deleted_after_all_others_are_in_place)
 {
     arena_t arena = {0};
