@@ -142,6 +142,18 @@ static void place_at_addresses(gateway_api_planner_t *p, gateway_api_listener_t 
     }
 }
 
+// An address of its own is served by one node.
+static void note_taken_port(gateway_api_planner_t *p, gateway_api_listener_t *l) {
+    if (!l->is_open || !p->view->find_taken_port) return;
+    const char *node =
+        p->view->find_taken_port(p->view->arg, load_balancer_announcer(l->parent->gateway->service),
+                                 l->port);
+    if (node)
+        l->closed_cause = arena_printf(
+            p->arena, "another program has this port on node %s; stop it, or choose another port",
+            node);
+}
+
 // Keeps the Ingresses from the addresses of a Gateway's Service, whatever has become of the
 // Gateway.
 static void reserve_addresses(gateway_api_planner_t *p, const Core__Service *service, map_t *keys) {
@@ -157,8 +169,10 @@ static void reserve_addresses(gateway_api_planner_t *p, const Core__Service *ser
 // A listener is served only at a port that the load balancer has given to its Gateway.
 void gateway_api_open_listeners(gateway_api_planner_t *p) {
     CLEANUP(map_done) map_t keys = {0};
-    for (size_t i = 0; i < p->plan.owners.len; i++)
+    for (size_t i = 0; i < p->plan.owners.len; i++) {
         (p->view->has_pool ? place_at_addresses : place_on_nodes)(p, p->plan.owners.at[i], &keys);
+        note_taken_port(p, p->plan.owners.at[i]);
+    }
     for (size_t i = 0; p->view->has_pool && i < p->view->services.len; i++)
         reserve_addresses(p, (const Core__Service *)p->view->services.at[i], &keys);
 }

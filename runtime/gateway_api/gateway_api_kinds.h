@@ -19,7 +19,9 @@
 #define GATEWAY_API_VERSION    "version."
 #define GATEWAY_API_AUTHORITY  "authority."
 #define GATEWAY_API_FORBIDDEN  "forbidden."
-// In the finding IngressNotServed while HAProxy runs. The ports follow, as in " 80/TCP 443/TCP".
+// A finding of a node about other ports than 80 and 443. It moves no address.
+#define GATEWAY_API_PORT_TAKEN "ListenerPortTaken"
+// In that finding, and in IngressNotServed while HAProxy runs. The ports follow: " 80/TCP 443/TCP".
 #define GATEWAY_API_TAKEN      "another program has these ports:"
 
 enum { GATEWAY_API_PORTS_MAX = 64 }; // for one Gateway with its ListenerSets

@@ -37,6 +37,8 @@ typedef struct {
     const char *(*find_bundle)(void *arg, const char *key);
     // Returns why a Service that has never existed cannot be created, or NULL. Not on nodes.
     const char *(*service_problem)(void *arg, const char *key);
+    // Returns a node that cannot listen on the port, or NULL. `node` "": any one. Not on nodes.
+    const char *(*find_taken_port)(void *arg, const char *node, int port);
     const Core__ConfigMap *published; // may be NULL
     void *arg;
 } gateway_api_view_t;
@@ -87,7 +89,7 @@ typedef struct {
     bool is_open;             // the nodes listen on its port
     bool is_beside_ingresses; // it has its hostname on port 80 or 443 of the nodes' addresses
     bool has_rival;           // another Gateway has a narrower hostname on its port
-    const char *closed_cause; // why the load balancer does not give it that port; may be NULL
+    const char *closed_cause; // why it lacks that port on all nodes or on one; may be NULL
 } gateway_api_listener_t;
 
 // A Gateway or a ListenerSet.

@@ -4,9 +4,11 @@
 // The key ALL makes the plan, and notes what must be written. Each write has a key of its own, so
 // that a refused one delays no other. Without the definitions no key is ever touched.
 #include "actors/controllers/network/gateway_api_status.h"
+#include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/client/load_balancer.h"
 #include "runtime/client/records.h"
@@ -16,12 +18,13 @@
 #define ALL "all"
 enum { WAIT_MS = 50, ROUTES_PER_REST_MS = 10 };
 
-enum { SERVICES, SECRETS, CONFIGMAPS, NAMESPACES };
+enum { SERVICES, SECRETS, CONFIGMAPS, NAMESPACES, NODES };
 static const follow_t follows[] = {
     [SERVICES] = {"", "v1", "Service", {load_balancer_index}},
     [SECRETS] = {"", "v1", "Secret"},
     [CONFIGMAPS] = {"", "v1", "ConfigMap"},
     [NAMESPACES] = {"", "v1", "Namespace"},
+    [NODES] = {"", "v1", "Node"},
     {0},
 };
 
@@ -36,6 +39,7 @@ typedef struct {
 
 typedef struct {
     map_t inputs; // "KIND KEY" -> gateway_api_input_t *, owned
+    map_t taken;  // during a plan: "PORT NODE", and "PORT " for any node -> the node's name
     uint64_t pass;
     bool is_defined;
 } gateway_api_controller_t;
@@ -66,6 +70,15 @@ static bool is_own_service(const record_t *r) {
                  load_balancer_has_gateway_label(RECORD_AS(Core__Service, r)));
 }
 
+// Returns the part of a ready node's finding that lists the ports, or "".
+static const char *taken_ports(const record_t *r) {
+    const Core__Node *node = r ? RECORD_AS(Core__Node, r) : NULL;
+    const Core__NodeCondition *found =
+        node ? CONDITION_OF(node->status, GATEWAY_API_PORT_TAKEN) : NULL;
+    if (!found || !streq(or_empty(found->status), "True") || !nodelife_is_ready(node)) return "";
+    return or_empty(strstr(or_empty(found->message), GATEWAY_API_TAKEN));
+}
+
 static void on_any(void *arg, const kind_t *kind, const record_t *was, const record_t *is) {
     gateway_api_controller_t *self = controller_state(arg);
     const record_t *r = is ? is : was;
@@ -74,6 +87,8 @@ static void on_any(void *arg, const kind_t *kind, const record_t *was, const rec
         self->is_defined = true;
         return controller_touch(arg, ALL);
     }
+    if (self->is_defined && kind == &node_kind && !streq(taken_ports(was), taken_ports(is)))
+        controller_touch(arg, ALL);
     if (!self->is_defined || (kind != &service_kind && kind != &secret_kind &&
                               kind != &configmap_kind && kind != &namespace_kind))
         return;
@@ -160,6 +175,24 @@ static const char *find_bundle(void *arg, const char *key) {
     free(input->text);
     input->text = server_pair_bundle(or_empty(str_entry_find(map->data, map->n_data, "ca.crt")));
     return input->text;
+}
+
+static void read_taken_ports(controller_t *c, map_t *taken) {
+    arena_t *arena = controller_arena(c);
+    const records_t nodes = informer_all(controller_cache(c, NODES));
+    for (size_t i = 0; i < nodes.len; i++)
+        for (const char *at = taken_ports(nodes.at[i]); (at = strchr(at, ' ')); at++) {
+            const long port = strtol(at, NULL, 10);
+            char *name = (char *)nodes.at[i]->name;
+            map_put(taken, arena_printf(arena, "%ld %s", port, name), name);
+            const char *any = arena_printf(arena, "%ld ", port), *first = map_get(taken, any);
+            if (!first || strcmp(name, first) < 0) map_put(taken, any, name);
+        }
+}
+
+static const char *find_taken_port(void *arg, const char *node, int port) {
+    const gateway_api_controller_t *self = controller_state(arg);
+    return map_get(&self->taken, arena_printf(controller_arena(arg), "%d %s", port, node));
 }
 
 // A kind whose definition exists is not empty just because its objects have not arrived.
@@ -363,6 +396,7 @@ static void sync_all(controller_t *c) {
                                .secret_problem = secret_problem,
                                .find_bundle = find_bundle,
                                .service_problem = service_problem,
+                               .find_taken_port = find_taken_port,
                                .arg = c};
     if (!read_lists(c, &view)) return;
     self->pass++;
@@ -371,7 +405,9 @@ static void sync_all(controller_t *c) {
     view.published = use_object(c, CONFIGMAPS, GATEWAY_API_NAMESPACE "/" GATEWAY_API_MAP);
     view.is_on = settings.has_ingress;
     view.has_pool = settings.pool.len;
+    read_taken_ports(c, &self->taken);
     CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = gateway_api_plan(&arena, &view);
+    map_done(&self->taken);
     note_class(c, &view);
     note_map(c, &view, &plan);
     char now[TIME_TEXT_MAX];

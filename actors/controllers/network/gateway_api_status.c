@@ -139,7 +139,8 @@ static void add_listener(gateway_api_writer_t *w, const gateway_api_listener_t *
     gateway_api_fault_t idle = has_conflict ? l->refusal : (gateway_api_fault_t){0};
     if (!has_conflict && (l->refusal.reason || l->lacks_certificate))
         idle = (gateway_api_fault_t){"Invalid", either(l->refusal, l->unresolved).message};
-    else if (!has_conflict && (!l->is_open || l->parent->gateway->unassigned.reason))
+    else if (!has_conflict &&
+             (!l->is_open || l->closed_cause || l->parent->gateway->unassigned.reason))
         idle = (gateway_api_fault_t){"Pending", l->closed_cause ? l->closed_cause
                                                                 : "the Gateway has no address"};
     json_addf(&w->out, ",{'name':'%s','attachedRoutes':%zu,'supportedKinds':[", l->name,

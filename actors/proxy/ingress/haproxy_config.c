@@ -466,6 +466,7 @@ static void add_streams(text_t *out, const haproxy_host_t *host, const ingress_p
 }
 
 // `req.place` is "ADDRESS:PORT|SOCKET" of the client's connection, also behind the old process.
+// One without Gateways sends no place. Its requests count as those to an address of the node.
 static void add_gateway_sockets(text_t *out, const haproxy_host_t *host,
                                 const ingress_plan_t *plan) {
     add_socket(out, host, "plain");
@@ -474,8 +475,8 @@ static void add_gateway_sockets(text_t *out, const haproxy_host_t *host,
     text_addf(out, " accept-proxy%s\n", ingress_tls(out->arena, host));
     add_terminators(out, host, plan, GATEWAY_API_MODE_HTTPS);
     text_add(out, "  http-request set-var-fmt(req.place) %[dst]:%[dst_port]|%[so_name]\n"
-                  "  http-request set-var(req.place) str(*:80|) if passed_on\n"
-                  "  http-request set-var(req.place) str(*:443|) if passed_on"
+                  "  http-request set-var(req.place) str(0.0.0.0:80|) if passed_on\n"
+                  "  http-request set-var(req.place) str(0.0.0.0:443|) if passed_on"
                   " !{ req.hdr(x-troupe-port-80) -m found }\n"
                   "  http-request set-var(req.place) req.fhdr(x-troupe-place) if passed_on\n"
                   "  http-request del-header X-Troupe-Place\n"

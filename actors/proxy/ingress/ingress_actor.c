@@ -39,6 +39,7 @@ enum {
     FETCH_AGAIN_MS = 1000,
     FIRST_START_WAIT_MS = 30 * 1000,  // for certificates
     REPORT_AGAIN_MS = 30 * 60 * 1000, // events expire after an hour
+    CLOSED_PORTS_MAX_BYTES = 500,     // in a finding
     REPORTED_INGRESSES_MAX = 20,      // for one failure of this node
 };
 
@@ -231,6 +232,21 @@ static void warn(actor_t *me, ingress_t *self, const Networking__Ingress *ingres
                    "node %s: %s", self->node, self->haproxy.problem.text);
 }
 
+// Returns the cause for a finding, or NULL. Only ports 80 and 443 make the node lose its addresses:
+// any tenant could ask for another one.
+static const char *closed_ports(actor_t *me, const ingress_t *self, bool is_web) {
+    text_t ports = {.arena = actor_arena(me)};
+    uint64_t port;
+    for (size_t at = 0; imap_next(&self->host.closed_ports, &at, &port, NULL);)
+        if (is_web == (port == HAPROXY_HTTP_PORT || port == HAPROXY_HTTPS_PORT) &&
+            ports.len < CLOSED_PORTS_MAX_BYTES)
+            text_addf(&ports, " %d/TCP", (int)port);
+    if (!ports.len) return NULL;
+    return arena_printf(ports.arena,
+                        GATEWAY_API_TAKEN "%s; stop it, and run `sudo troupe accept ports`",
+                        ports.at);
+}
+
 // The proxy passes the finding on for the node's conditions. `cause` NULL: there is no problem.
 static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
     arena_t *arena = actor_arena(me);
@@ -244,6 +260,9 @@ static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
     } else if (cause) {
         finding.name = LOAD_BALANCER_NO_INGRESS;
         finding.text = arena_printf(arena, "this node serves no Ingress: %s", cause);
+    } else if ((cause = closed_ports(me, self, false))) {
+        finding.name = GATEWAY_API_PORT_TAKEN;
+        finding.text = arena_printf(arena, "this node does not serve all Gateways: %s", cause);
     }
     uint64_t hash = hash_fnv64a(finding.text, strlen(finding.text));
     if (hash != self->finding_hash)
@@ -414,16 +433,6 @@ static void sync_ports(actor_t *me, ingress_t *self, const ingress_plan_t *plan)
     self->host.closed_ports = closed;
 }
 
-// Another closed port is no finding: any tenant could ask for one, and so move all addresses.
-static const char *closed_web_port(actor_t *me, const ingress_t *self) {
-    const bool http = imap_get(&self->host.closed_ports, HAPROXY_HTTP_PORT);
-    const bool https = imap_get(&self->host.closed_ports, HAPROXY_HTTPS_PORT);
-    if (!http && !https) return NULL;
-    return arena_printf(actor_arena(me),
-                        GATEWAY_API_TAKEN "%s%s; stop it, and run `sudo troupe accept ports`",
-                        http ? " 80/TCP" : "", https ? " 443/TCP" : "");
-}
-
 static void sync_haproxy(actor_t *me, ingress_t *self) {
     arena_t *arena = actor_arena(me);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
@@ -466,7 +475,7 @@ static bool follow_wanted(actor_t *me, ingress_t *self) {
         return false;
     }
     // Without Gateways, only a start waits for a taken port.
-    if (!has_gateways && closed_web_port(me, self)) remove_haproxy(me, self);
+    if (!has_gateways && closed_ports(me, self, true)) remove_haproxy(me, self);
     follow_backends(me, self);
     return self->gateways.state != GATEWAY_API_FOLLOW_WAITING && informer_is_synced(self->slices) &&
            informer_is_synced(self->list);
@@ -499,7 +508,7 @@ static void settle(actor_t *me) {
     }
     if (self->haproxy.problem_reason) report_problem(me, self);
     if (self->haproxy.pid && !self->haproxy.failures)
-        tell_finding(me, self, closed_web_port(me, self));
+        tell_finding(me, self, closed_ports(me, self, true));
     if (haproxy_sync_has_servers(&self->haproxy))
         tell_synced(me, self, informer_revision(self->slices));
 }

@@ -18,6 +18,11 @@ to() { echo "backendRefs: [{name: echo, port: $1}]"; }
 route() { put HTTPRoute "$1" "parentRefs: [{name: ${3:-web}}], hostnames: [$1], rules: [$2]"; } # NAME RULES [GATEWAY]
 conditions() { ctl get "$1" -o jsonpath="{range .status${2:-}.conditions[*]}{.type}={.status} {.reason} {.message}{'\n'}{end}"; } # OBJECT [PATH]
 haproxy_pid() { on w1 pgrep -nx haproxy; }
+peer() { # KIND ADDRESS HOST; it ends when the file HOST.stop exists
+    from_lan python3 "$here/tests/e2e/network/ingress_peer.py" "$1" "$2" "$3" "$WORK/$3.stop" > "$WORK/$3.$1.log" 2>&1 &
+    JOBS+=($!)
+    await 15 grep ready "$WORK/$3.$1.log"
+}
 certificate() { # NAME
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj "/CN=$1" -addext "subjectAltName=DNS:$1" \
         -keyout "$WORK/$1.key" -out "$WORK/$1.crt" 2> /dev/null
@@ -55,6 +60,10 @@ soon "the definitions bring the class" '^Accepted=True' conditions gatewayclass/
 put GatewayClass other 'controllerName: example.com/other'
 put Gateway foreign 'gatewayClassName: other, listeners: [{name: http, port: 80, protocol: HTTP}]'
 check "but no HAProxy" is '^0$' on w1 pgrep -cx haproxy
+apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: early}, spec: {
+    rules: [{host: early, http: {paths: [{pathType: Prefix, path: /, backend: {service: {name: echo, port: {number: 8001}}}}]}}]}}'
+await 15 is '^8001 ' fetch http://early/
+peer idle "$AT" early
 put Gateway web 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}, {name: more, port: 8080, protocol: HTTP},
     {name: https, port: 443, protocol: HTTPS, tls: {certificateRefs: [{name: listener}, {name: second}]}},
     {name: tls, port: 443, protocol: TLS, hostname: pod, tls: {mode: Passthrough}}, {name: tcp, port: 9000, protocol: TCP}]'
@@ -62,6 +71,9 @@ route shop "{$(to 8001)}"
 put TLSRoute pod "parentRefs: [{name: web}], hostnames: [pod], rules: [{$(to 8443)}]"
 put TCPRoute tcp "parentRefs: [{name: web}], rules: [{$(to 8002)}]"
 soon "a route is served without any setting" "^8001 / a= for=$NET.1 http:80 200$" fetch http://shop/
+touch "$WORK/early.stop"
+soon "an open connection of an Ingress outlasts the first Gateway" '^done: 2 answers, 0 failures' cat "$WORK/early.idle.log"
+ctl delete ingress early > /dev/null
 soon "with HTTPS" "for=$NET.1 https:443 200$" fetch https://shop/
 check "and on another port" is 'http:8080 200$' fetch http://shop:8080/
 soon "TLS is passed through" CN=pod subject https://pod/
@@ -229,8 +241,7 @@ route long "{$(to 8001)}"
 await 15 is '^8001 ' fetch http://long/
 check_same "HAProxy keeps its ports, whatever its file says" "$before" "$(haproxy_pid)"
 
-peer() { from_lan python3 "$here/tests/e2e/network/ingress_peer.py" "$1" "$2" shop "$WORK/stop" > "$WORK/$1.log" 2>&1 & JOBS+=($!); await 15 grep ready "$WORK/$1.log"; }
-peer load "$AT"; peer idle "$AT:8080"
+peer load "$AT" shop; peer idle "$AT:8080" shop
 for port in 8002 8001 8002; do
     route shop "{$(to $port)}"
     await 15 is "^$port " fetch http://shop/
@@ -238,9 +249,9 @@ done
 kill_actors w1
 route shop "{$(to 8001)}"
 soon "a change arrives after a kill" '^8001 ' fetch http://shop/
-touch "$WORK/stop"
-soon "no request has failed" '^done: .* 0 failures' cat "$WORK/load.log"
-soon "nor that of a connection from before the reloads" '^done: 2 answers, 0 failures' cat "$WORK/idle.log"
+touch "$WORK/shop.stop"
+soon "no request has failed" '^done: .* 0 failures' cat "$WORK/shop.load.log"
+soon "nor that of a connection from before the reloads" '^done: 2 answers, 0 failures' cat "$WORK/shop.idle.log"
 
 route moved '{filters: [{type: RequestRedirect, requestRedirect: {hostname: new, statusCode: 301}}]}'
 route cors "{$(to 8001), filters: [{type: CORS, cors: {allowOrigins: ['https://app:443']}}]}"
@@ -270,12 +281,15 @@ put Gateway taken 'gatewayClassName: troupe, listeners: [{name: a, port: 8081, p
 route taken "{$(to 8001)}" taken
 soon "a port that a program has delays no other" '^8001 ' fetch http://taken:8082/
 soon "and gives an event" 'node w1 does not serve port 8081' ctl get events
+check "its listener is not programmed" until_true 30 is '^Programmed=False Pending .*node w1' conditions gateway/taken '.listeners[0]'
+check "unlike the other one" is '^Programmed=True' conditions gateway/taken '.listeners[1]'
 await 15 test -e "$WORK/w1/run/ingress-port-taken"
 kill_actors w1
 route later "{$(to 8002)}"
 soon "after a restart, port 80 does not wait with it" '^8002 ' fetch http://later/
 kill "$squatter"; rm "$WORK/w1/run/ingress-port-taken"
 soon "it is served when the program has gone and the wait is ended" '^8001 ' fetch http://taken:8081/
+check "and is programmed then" until_true 30 is '^Programmed=True' conditions gateway/taken '.listeners[0]'
 
 serve_kind() { ctl patch crd tcproutes.gateway.networking.k8s.io --type=json -p "[{\"op\":\"replace\",\"path\":\"/spec/versions/0/served\",\"value\":$1}]" > /dev/null; }
 serve_kind false
