@@ -415,6 +415,17 @@ static void close_announced_ip(build_t *b, const char *ip, const char *chain,
               ip, chain);
 }
 
+// A host port takes all local addresses, and its rules come after ours.
+static void keep_listeners(build_t *b) {
+    for (size_t i = 0; i < b->view->listeners_len; i++) {
+        const proxy_listener_t *l = &b->view->listeners[i];
+        if (ip_is_v6(l->ip) == b->view->is_ipv6)
+            text_addf(&b->services,
+                      "-A KUBE-SERVICES -d %s -p tcp -m conntrack --ctorigdstport %d -j ACCEPT\n",
+                      host(b, l->ip), l->port);
+    }
+}
+
 static void close_announced_ips(build_t *b) {
     const proxy_view_t *v = b->view;
     struct {
@@ -470,6 +481,7 @@ void proxy_rules(const proxy_view_t *view, arena_t *arena, chains_t *ret_chains)
     b.scratch = &scratch;
     add_fixed_chains(&b);
     add_open_ports(&b);
+    keep_listeners(&b);
     for (size_t i = 0; i < view->ports_len; i++) {
         SUSPECT_MARK(proxy_port_suspect(&view->ports[i]));
         add_port(&b, &view->ports[i]);

@@ -43,7 +43,9 @@ static void find_service(gateway_api_planner_t *p, gateway_api_parent_t *gateway
     const char *key = arena_printf(&p->scratch, "%s/%s", object->ns, gateway->service_name);
     const Core__Service *service = p->view->find_service(p->view->arg, key);
     const Meta__OwnerReference *owner = service ? object_controller(&service->base) : NULL;
-    if (owner && streq(or_empty(owner->uid), or_empty(object_meta_read(object->message)->uid)))
+    gateway->is_orphan = service && !owner && load_balancer_has_gateway_label(service);
+    if (gateway->is_orphan ||
+        (owner && streq(or_empty(owner->uid), or_empty(object_meta_read(object->message)->uid))))
         gateway->service = service;
     gateway->is_name_taken = service && !gateway->service;
     const char *problem =

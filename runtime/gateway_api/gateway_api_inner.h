@@ -7,6 +7,10 @@
 #include "runtime/base/map.h"
 #include "runtime/gateway_api/gateway_api_plan.h"
 
+// The end of a message about a conflict between two Gateways.
+#define GATEWAY_API_RANGE_ADVICE \
+    "; with `troupe config set loadBalancer=RANGE`, all Gateways move to addresses of their own"
+
 // A request costs a lookup for each label of its host and each segment of its path, up to these.
 enum { GATEWAY_API_LABELS_MAX = 10, GATEWAY_API_SEGMENTS_MAX = 32 };
 enum { GATEWAY_API_HTTP_PORT = 80, GATEWAY_API_HTTPS_PORT = 443 };
@@ -19,6 +23,7 @@ typedef struct {
     gateway_api_plan_t plan;
     map_t parents;  // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
     map_t claims;   // a port, or a port and a hostname -> the listener that owns it
+    map_t granted;  // the claims in the ConfigMap
     map_t hosts;    // "ID|HOST" of the routes' hostnames in plan.hosts
     map_t grants;   // namespace -> a list of specs
     map_t permits;  // what the grants allow, for the sources that have asked
@@ -96,9 +101,10 @@ void gateway_api_add_ancestors(gateway_api_planner_t *p);
 gateway_api_allowed_t gateway_api_read_allowed(gateway_api_planner_t *p, const node_t *rule,
                                                const char *fallback);
 void gateway_api_read_addresses(gateway_api_planner_t *p, gateway_api_parent_t *gateway);
+void gateway_api_read_claims(gateway_api_planner_t *p, gateway_api_parent_t *parent);
 // Decides which ports and hostnames the parent owns, from nothing but the port, protocol and
-// hostname of its listeners. Older parents must have claimed before.
-void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent);
+// hostname of its listeners. It takes either the incumbents or the others. Earlier calls win.
+void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent, bool of_incumbents);
 // Returns the listener that has exactly this hostname on the port of `l`, or NULL.
 gateway_api_listener_t *gateway_api_find_owner(gateway_api_planner_t *p,
                                                const gateway_api_listener_t *l, const char *host);

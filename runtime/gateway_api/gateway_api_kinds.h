@@ -19,6 +19,7 @@
 #define GATEWAY_API_VERSION    "version."
 #define GATEWAY_API_AUTHORITY  "authority."
 #define GATEWAY_API_FORBIDDEN  "forbidden."
+#define GATEWAY_API_CLAIMS     "claims" // hashes, each before a space
 // A finding of a node about other ports than 80 and 443. It moves no address.
 #define GATEWAY_API_PORT_TAKEN "ListenerPortTaken"
 // In that finding, and in IngressNotServed while HAProxy runs. The ports follow: " 80/TCP 443/TCP".

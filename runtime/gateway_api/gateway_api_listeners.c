@@ -62,22 +62,26 @@ static void read_kinds(gateway_api_planner_t *p, gateway_api_listener_t *l, cons
     }
 }
 
-static bool add_certificate(gateway_api_planner_t *p, gateway_api_listener_t *l,
-                            const node_t *reference) {
-    if (!gateway_api_names_core(reference, "Secret", "Secret"))
-        return gateway_api_fail(p, &l->unresolved, "InvalidCertificateRef",
-                                "a certificate must be a Secret");
-    const char *key =
-        gateway_api_resolve(p, &l->parent->object, reference, "Secret", &l->unresolved);
-    if (!key) return false;
-    const char *problem = p->view->secret_problem(p->view->arg, key);
+static void add_certificate(gateway_api_planner_t *p, gateway_api_listener_t *l,
+                            const node_t *reference, size_t number) {
+    const char *key = NULL;
+    if (gateway_api_names_core(reference, "Secret", "Secret"))
+        key = gateway_api_resolve(p, &l->parent->object, reference, "Secret", &l->unresolved);
+    else
+        gateway_api_fail(p, &l->unresolved, "InvalidCertificateRef",
+                         "a certificate must be a Secret");
+    if (!key) return;
+    const char *problem = p->view->secret_problem(p->view->arg, key), *used = problem ? NULL : key;
     if (problem)
-        return gateway_api_fail(p, &l->unresolved, "InvalidCertificateRef", "Secret %.400s: %s",
-                                key, problem);
-    l->secret_keys[l->secrets_len++] = arena_strdup(p->arena, key);
-    return true;
+        gateway_api_fail(p, &l->unresolved, "InvalidCertificateRef", "Secret %.400s: %s", key,
+                         problem);
+    if (p->view->choose_secret)
+        used = p->view->choose_secret(p->view->arg,
+                                      arena_printf(&p->scratch, "%s %zu", l->id, number), key);
+    if (used) l->secret_keys[l->secrets_len++] = arena_strdup(p->arena, used);
 }
 
+// A listener serves with the usable ones, so that a new site does not take the others down.
 static void read_certificates(gateway_api_planner_t *p, gateway_api_listener_t *l,
                               const node_t *tls) {
     if (l->mode != GATEWAY_API_MODE_HTTPS && l->mode != GATEWAY_API_MODE_TERMINATE) return;
@@ -89,8 +93,9 @@ static void read_certificates(gateway_api_planner_t *p, gateway_api_listener_t *
         return;
     }
     l->secret_keys = ARENA_ARRAY(p->arena, const char *, CERTIFICATES_MAX);
-    for (const node_t *one = first; one; one = one->next)
-        l->lacks_certificate |= !add_certificate(p, l, one);
+    size_t number = 0;
+    for (const node_t *one = first; one; one = one->next) add_certificate(p, l, one, number++);
+    l->lacks_certificate = !l->secrets_len;
 }
 
 // On the nodes' addresses, Gateways share ports 80 and 443 with the Ingresses.
@@ -146,10 +151,7 @@ static void check_conflict(gateway_api_planner_t *p, gateway_api_listener_t *l,
                      "listener %.253s of %s %s/%s has this %s%s", other->name,
                      gateway_api_names[owner->kind].name, owner->ns, owner->name,
                      is_same_site ? "port and hostname" : "port with another protocol",
-                     other->parent->gateway == l->parent->gateway
-                         ? ""
-                         : "; give each Gateway an address with `troupe config set "
-                           "loadBalancer=RANGE`");
+                     other->parent->gateway == l->parent->gateway ? "" : GATEWAY_API_RANGE_ADVICE);
 }
 
 static const char *port_key(gateway_api_planner_t *p, const gateway_api_listener_t *l) {
@@ -175,10 +177,10 @@ static void check_wider(gateway_api_planner_t *p, gateway_api_listener_t *l) {
         const gateway_api_listener_t *other = gateway_api_find_owner(p, l, host);
         const gateway_api_object_t *owner = other ? &other->parent->gateway->object : NULL;
         if (owner && !streq(owner->ns, l->parent->gateway->object.ns))
-            gateway_api_fail(p, &l->refusal, "HostnameConflict",
-                             "listener %.253s of Gateway %s/%s includes this hostname; give each "
-                             "Gateway an address with `troupe config set loadBalancer=RANGE`",
-                             other->name, owner->ns, owner->name);
+            gateway_api_fail(
+                p, &l->refusal, "HostnameConflict",
+                "listener %.253s of Gateway %s/%s includes this hostname" GATEWAY_API_RANGE_ADVICE,
+                other->name, owner->ns, owner->name);
     }
 }
 
@@ -196,8 +198,19 @@ static void add_owner(gateway_api_planner_t *p, gateway_api_listener_t *l) {
     vec_push(&p->plan.owners, l);
 }
 
-// Listeners lose only to older parents. If two of one parent conflict, it still has both claims.
-void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent) {
+// A Gateway that gets no Service keeps no other one from a host.
+static void read_incumbent(gateway_api_planner_t *p, gateway_api_listener_t *l) {
+    const gateway_api_parent_t *gateway = l->parent->gateway;
+    if (p->view->has_pool || gateway->is_forbidden) return;
+    l->claim =
+        gateway_api_hash(p->arena,
+                         arena_printf(&p->scratch, "%s %d %s %s",
+                                      or_empty(object_meta_read(gateway->object.message)->uid),
+                                      l->port, gateway_api_modes[l->mode].site, l->host));
+    l->is_incumbent = map_get(&p->granted, l->claim);
+}
+
+void gateway_api_read_claims(gateway_api_planner_t *p, gateway_api_parent_t *parent) {
     parent->listeners =
         ARENA_ARRAY(p->arena, gateway_api_listener_t, gateway_api_count_claims(parent) + 1);
     GATEWAY_API_EACH(spec, parent->spec, "listeners") {
@@ -205,13 +218,22 @@ void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent) {
         gateway_api_listener_t *l = &parent->listeners[parent->claims_len++];
         l->parent = parent;
         read_claim(p, l, spec);
-        if (l->refusal.reason) continue;
+        read_incumbent(p, l);
+    }
+}
+
+// If two listeners of one call conflict, the parent still has both claims. An incumbent was there
+// before any wider listener of another namespace.
+void gateway_api_claim(gateway_api_planner_t *p, gateway_api_parent_t *parent, bool of_incumbents) {
+    gateway_api_listener_t *const end = parent->listeners + parent->claims_len;
+    for (gateway_api_listener_t *l = parent->listeners; l < end; l++) {
+        if (l->refusal.reason || l->is_incumbent != of_incumbents) continue;
         check_conflict(p, l, map_get(&p->claims, port_key(p, l)));
         check_conflict(p, l, gateway_api_find_owner(p, l, l->host));
-        check_wider(p, l);
+        if (!l->is_incumbent) check_wider(p, l);
     }
-    for (size_t i = 0; i < parent->claims_len; i++)
-        if (!parent->listeners[i].refusal.reason) add_owner(p, &parent->listeners[i]);
+    for (gateway_api_listener_t *l = parent->listeners; l < end; l++)
+        if (!l->refusal.reason && l->is_incumbent == of_incumbents) add_owner(p, l);
 }
 
 size_t gateway_api_count_claims(const gateway_api_parent_t *parent) {

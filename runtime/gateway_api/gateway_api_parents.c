@@ -1,4 +1,5 @@
 // gateway_api_parents - decides which classes, Gateways and ListenerSets are served.
+#include "runtime/base/str_list.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
 
 // A claim costs only a row of the table, so a parent beyond the other shares still has its claims.
@@ -123,7 +124,26 @@ static int claim_order(const void *left, const void *right) {
     return a < b ? -1 : 1;
 }
 
+// Sorted, so that the same claims give the same text.
+const char *gateway_api_print_claims(arena_t *arena, const gateway_api_plan_t *plan) {
+    const char **all = ARENA_ARRAY(arena, const char *, plan->owners.len + 1);
+    size_t len = 0;
+    for (size_t i = 0; i < plan->owners.len; i++)
+        if (plan->owners.at[i]->claim) all[len++] = plan->owners.at[i]->claim;
+    str_list_sort(all, len);
+    text_t out = {.arena = arena};
+    for (size_t i = 0; i < len; i++) text_addf(&out, "%s ", all[i]);
+    return text_str(&out);
+}
+
+static void read_granted(gateway_api_planner_t *p) {
+    const char *all = or_empty(gateway_api_published(p->view->published, GATEWAY_API_CLAIMS, ""));
+    for (char *rest = arena_strdup(&p->scratch, all), *one; !is_empty(one = strsep(&rest, " "));)
+        map_put(&p->granted, one, p);
+}
+
 // A ListenerSet claims in the name of its Gateway, so that must admit it and have claims itself.
+// Incumbents go first, so an edit of an older Gateway takes nothing from a running one.
 static void claim_by_age(gateway_api_planner_t *p, gateway_api_parent_t **const *by_age) {
     const size_t len = p->plan.parents.len;
     share_item_t *items = ARENA_ARRAY(&p->scratch, share_item_t, len + 1);
@@ -138,8 +158,11 @@ static void claim_by_age(gateway_api_planner_t *p, gateway_api_parent_t **const 
         if (items[i].exceeded)
             gateway_api_fail_share(p, &parent->refusal, &items[i]);
         else if (parent->is_admitted && (parent == parent->gateway || parent->gateway->listeners))
-            gateway_api_claim(p, parent);
+            gateway_api_read_claims(p, parent);
     }
+    for (int pass = 0; pass < 2; pass++)
+        for (size_t i = 0; i < len; i++)
+            if ((*by_age[i])->listeners) gateway_api_claim(p, *by_age[i], pass == 0);
 }
 
 void gateway_api_add_parents(gateway_api_planner_t *p) {
@@ -151,6 +174,7 @@ void gateway_api_add_parents(gateway_api_planner_t *p) {
         ARENA_ARRAY(&p->scratch, gateway_api_parent_t **, p->plan.parents.len + 1);
     for (size_t i = 0; i < p->plan.parents.len; i++) by_age[i] = &p->plan.parents.at[i];
     qsort(by_age, p->plan.parents.len, sizeof *by_age, claim_order);
+    read_granted(p);
     claim_by_age(p, by_age);
     divide_shares(p);
     for (size_t i = 0; i < p->plan.parents.len; i++) {

@@ -128,6 +128,7 @@ gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *vi
     arena_done(&p.scratch);
     map_done(&p.parents);
     map_done(&p.claims);
+    map_done(&p.granted);
     map_done(&p.hosts);
     map_done(&p.grants);
     map_done(&p.permits);

@@ -33,6 +33,8 @@ typedef struct {
     const Core__Service *(*find_service)(void *arg, const char *key);
     const ProtobufCMessage *(*find_namespace)(void *arg, const char *name);
     const char *(*secret_problem)(void *arg, const char *key); // NULL: it is usable
+    // Returns the Secret to use in place of `key`, or NULL (former_certificates.h). Only on nodes.
+    const char *(*choose_secret)(void *arg, const char *slot, const char *key);
     // Returns the certificates of a ConfigMap as PEM, or NULL. Nodes have no such function.
     const char *(*find_bundle)(void *arg, const char *key);
     // Returns why a Service that has never existed cannot be created, or NULL. Not on nodes.
@@ -73,6 +75,7 @@ typedef struct gateway_api_parent gateway_api_parent_t;
 typedef struct {
     gateway_api_parent_t *parent;
     const char *name, *host, *id; // the id is a hash in hexadecimal
+    const char *claim; // a hash of its Gateway, port, hostname and kind of site; NULL with a pool
     int port;
     gateway_api_mode_t mode;
     unsigned kinds; // a bit for each kind of route
@@ -82,7 +85,8 @@ typedef struct {
     size_t number;          // its place among the owners
     const void *last_route; // so that a route counts once
     gateway_api_fault_t refusal, unresolved;
-    bool lacks_certificate;
+    bool lacks_certificate;   // none of its Secrets is usable
+    bool is_incumbent;        // the ConfigMap lists its claim, so an earlier plan has granted that
     bool is_owner;            // of its port and hostname, whether or not it can serve them
     bool is_accepted;         // it and its parent
     bool is_in_service;       // its port is one of the Gateway's Service
@@ -108,6 +112,7 @@ struct gateway_api_parent {
     const char *service_name, *wanted_address;
     const Core__Service *service; // NULL: it has none yet
     bool has_unusable_address;    // in its spec, so it is served at no address
+    bool is_orphan;               // its Service has no owner, as after a restore, and is adopted
     bool is_name_taken;           // by another Service
     bool is_forbidden; // it has never got its Service, so it keeps no other Gateway from a host
     size_t sets_len, ports_len;
@@ -150,7 +155,7 @@ typedef struct gateway_api_plan {
     VEC(gateway_api_result_t) classes;
     VEC(gateway_api_parent_t *) parents;     // Gateways, then ListenerSets; oldest first
     VEC(gateway_api_object_t) others;        // those of the two kinds without a class of Troupe
-    VEC(gateway_api_listener_t *) owners;    // all that have won their claim, oldest first
+    VEC(gateway_api_listener_t *) owners;    // all that have won their claim, in that order
     VEC(gateway_api_listener_t *) listeners; // the accepted ones among these
     VEC(gateway_api_result_t) routes;        // also those of other controllers
     VEC(gateway_api_policy_t *) policies;
@@ -166,6 +171,8 @@ void gateway_api_plan_done(gateway_api_plan_t *plan);
 // Makes it a part of the plan of the Ingresses, which borrows it.
 void gateway_api_plan_merge(const gateway_api_plan_t *plan, ingress_plan_t *into);
 bool gateway_api_serves(const gateway_api_listener_t *listener); // false: its hosts are closed
+// Returns the value of GATEWAY_API_CLAIMS for the next plan.
+const char *gateway_api_print_claims(arena_t *arena, const gateway_api_plan_t *plan);
 // Returns the next wider hostname: "a.b.c", "*.b.c", "*.c", "", NULL.
 const char *gateway_api_wider_host(arena_t *arena, const char *host);
 // Returns true if HAProxy ends TLS for the listener.

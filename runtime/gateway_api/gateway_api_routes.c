@@ -113,11 +113,11 @@ static bool check_rivals(gateway_api_planner_t *p, gateway_api_tenant_t *tenant,
         const gateway_api_listener_t *rival = gateway_api_find_rival(p, l, host);
         has_host |= !rival;
         if (rival)
-            gateway_api_fail(p, conflict, "HostnameConflict",
-                             "listener %.253s of Gateway %s/%s has the hostname %s; give each "
-                             "Gateway an address with `troupe config set loadBalancer=RANGE`",
-                             rival->name, rival->parent->gateway->object.ns,
-                             rival->parent->gateway->object.name, host);
+            gateway_api_fail(
+                p, conflict, "HostnameConflict",
+                "listener %.253s of Gateway %s/%s has the hostname %s" GATEWAY_API_RANGE_ADVICE,
+                rival->name, rival->parent->gateway->object.ns, rival->parent->gateway->object.name,
+                host);
     }
     return has_host;
 }

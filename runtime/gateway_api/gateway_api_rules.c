@@ -280,6 +280,9 @@ static const char *grpc_path(gateway_api_reader_t *r, text_t *steps, const node_
     if (!streq(type, "Exact")) return refuse(r, "a match of type ", type), NULL;
     if (*method && !*service) add_step(steps, "call", method, NULL);
     if (*method && !*service) *rank += RANK_METHOD;
+    // A match of all calls leaves other requests to the HTTPRoutes of its host.
+    if (!*method && !*service) add_step(steps, "type", "application/grpc", NULL);
+    if (!*method && !*service) *rank += RANK_HEADER;
     return path_key(r, *service && *method ? "Exact" : "PathPrefix",
                     arena_printf(steps->arena, "/%s/%s", service, *service ? method : ""));
 }

@@ -220,7 +220,7 @@ PROBLEM_ROW(KUBELET_PORT_IN_USE, "KubeletPortInUse", WARNING, "node",
             "Stop the program that has the port.")
 PROBLEM_ROW(LISTENER_PORT_TAKEN, "ListenerPortTaken", WARNING, "node",
             "another program has the port of a Gateway's listener",
-            "Give the listener another port, or stop that program.")
+            "Or give the listener another port.")
 PROBLEM_ROW(LOG_DISK_UNFIT, "LogDiskUnfit", WARNING, "node",
             "the logs of pods have a disk of their own, which is missing, full or read-only, so "
             "new pods may not start",

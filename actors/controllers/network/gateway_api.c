@@ -354,6 +354,7 @@ static node_t *wanted_data(controller_t *c, const gateway_api_view_t *view,
         if (plan->parents.at[i]->is_forbidden && plan->parents.at[i]->listeners)
             publish(c, data, GATEWAY_API_FORBIDDEN,
                     object_meta_read(plan->parents.at[i]->object.message)->uid, "true");
+    publish(c, data, GATEWAY_API_CLAIMS, "", gateway_api_print_claims(controller_arena(c), plan));
     for (size_t i = 0; i < plan->policies.len; i++)
         if (plan->policies.at[i]->pem)
             publish(c, data, GATEWAY_API_AUTHORITY,

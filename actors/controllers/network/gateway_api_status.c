@@ -319,7 +319,8 @@ const char *gateway_api_status_service(arena_t *arena, const gateway_api_plan_t 
     json_addf(&out, "{'spec':{'type':'LoadBalancer','loadBalancerClass':'" LOAD_BALANCER_CLASS "',"
                     "'allocateLoadBalancerNodePorts':false,'ipFamilyPolicy':'PreferDualStack',"
                     "'ports':[");
-    if (add_ports(&out, plan, gateway) && load_balancer_has_gateway_label(now) &&
+    if (add_ports(&out, plan, gateway) && !gateway->is_orphan &&
+        load_balancer_has_gateway_label(now) &&
         streq(or_empty(now->spec->loadbalancerclass), LOAD_BALANCER_CLASS) &&
         streq(or_empty(now->spec->loadbalancerip), gateway->wanted_address) &&
         streq(or_empty(object_annotation(&now->base, HASH_KEY)), hash))

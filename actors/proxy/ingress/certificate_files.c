@@ -1,4 +1,5 @@
 #include "actors/proxy/ingress/certificate_files.h"
+#include "actors/proxy/ingress/former_certificates.h"
 #include "actors/proxy/ingress/haproxy_process.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
@@ -13,6 +14,7 @@ typedef struct {
     char wanted_id[SERVER_PAIR_ID_BYTES]; // "": it is not listed
     char tried_id[SERVER_PAIR_ID_BYTES];  // of the file that awaits its trial; "": there is none
     uint64_t ask_id;                      // 0: no fetch is open
+    int unlisted_s;
     bool is_rejected;
     text_t names; // in the certificate of `id`, once they have been read
 } secret_file_t;
@@ -102,7 +104,7 @@ static void fetch_missing(certificate_files_t *files, actor_t *me, map_t *namesp
     for (size_t at = 0;
          files->fetching < BATCH_MAX && map_next(&files->secrets, &at, &key, &value);) {
         secret_file_t *file = value;
-        if (file->ask_id || streq(file->id, file->wanted_id)) continue;
+        if (file->ask_id || !*file->wanted_id || streq(file->id, file->wanted_id)) continue;
         const char *name = strchr(key, '/') + 1;
         const char *ns = arena_strndup(actor_arena(me), key, (size_t)(name - 1 - key));
         if (namespaces && map_put(namespaces, ns, file)) continue;
@@ -119,9 +121,15 @@ void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core_
         *((secret_file_t *)value)->wanted_id = 0;
     read_list(files, list);
     read_list(files, of_gateways);
+    files->has_unlisted = false;
     for (size_t at = 0; map_next(&files->secrets, &at, &key, &value);) {
         secret_file_t *file = value;
+        if (*file->wanted_id) file->unlisted_s = 0;
         if (*file->wanted_id || file->ask_id || *file->tried_id) continue;
+        if (*file->id && file->unlisted_s < FORMER_CERTIFICATES_WAIT_S) {
+            files->has_unlisted = true;
+            continue;
+        }
         replace(files, file, "");
         free(map_remove(&files->secrets, key));
     }
@@ -129,6 +137,14 @@ void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core_
     CLEANUP(map_done) map_t namespaces = {0};
     fetch_missing(files, me, &namespaces);
     fetch_missing(files, me, NULL);
+}
+
+void certificate_files_tick(certificate_files_t *files) {
+    void *value;
+    for (size_t at = 0; map_next(&files->secrets, &at, NULL, &value);) {
+        secret_file_t *file = value;
+        file->unlisted_s += !*file->wanted_id;
+    }
 }
 
 static err_t store(certificate_files_t *files, secret_file_t *file, const char *key,

@@ -2,7 +2,8 @@
 //
 // A file is named by its certificate's id, and begins with the name of its Secret. So a restarted
 // actor fetches nothing again, and keys are not kept in its memory. A renewed certificate replaces
-// the old one only when it has arrived.
+// the old one only when it has arrived. One that is no longer listed stays for a few seconds: the
+// list may change before the object that names it (former_certificates.h).
 //
 // HAProxy's TLS library refuses some certificates that ours accepts, and one of them prevents a
 // start. So new ones are tried apart, in batches in which the namespaces take turns:
@@ -20,6 +21,7 @@ typedef struct {
     map_t secrets;      // key -> secret_file_t *, owned
     size_t fetching;
     bool has_untried;
+    bool has_unlisted; // so the owner must tick
     child_t trial;
     bool has_changed; // the owner clears it
     map_t rejected;   // keys of Secrets; the owner reports and clears them
@@ -35,6 +37,8 @@ void certificate_files_delete_replaced(certificate_files_t *files);
 // Drops what the lists do not name any more, and fetches what is missing. Each may be NULL.
 void certificate_files_sync(certificate_files_t *files, actor_t *me, const Core__ConfigMap *list,
                             const Core__ConfigMap *of_gateways);
+// Counts a second for the certificates that are not listed. The owner then syncs again.
+void certificate_files_tick(certificate_files_t *files);
 // Takes the outcome of an ask: a reply, or NULL. Returns false if the fetch has to be repeated.
 bool certificate_files_fetched(certificate_files_t *files, actor_t *me, const message_t *msg,
                                const Api__Reply *reply);

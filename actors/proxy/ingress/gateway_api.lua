@@ -124,6 +124,7 @@ function conditions.method(r, method) return r.txn.f:method() == method end
 function conditions.call(r, method) return r.path:match('^/[^/]+/([^/]+)$') == method end
 function conditions.start(r, start) return r.path:sub(1, #start):lower() == start:lower() end
 function conditions.header(r, name, value) return header_of(r, name) == value end
+function conditions.type(r, start) return (header_of(r, 'content-type') or ''):sub(1, #start) == start end
 function conditions.query(r, name, value)
   if not r.query then
     r.query = {}
@@ -196,6 +197,7 @@ function actions.redirect(r, code, scheme, host, port)
   if host == '' then host = r.host:sub(1, 1) == '[' and header_of(r, 'host'):match('^.-%]') or r.host end
   port = port == (scheme == 'http' and '80' or '443') and '' or ':' .. port
   r.status, r.location = tonumber(code), scheme .. '://' .. host .. port
+  if host == '' then r.is_fenced, r.failure = true, 400 end
 end
 
 local function without_default_port(origin)

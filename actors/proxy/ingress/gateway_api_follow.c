@@ -142,6 +142,7 @@ void gateway_api_follow_stop(gateway_api_follow_t *self, actor_t *me) {
     self->has_new_list |= self->informers[PUBLISHED] != NULL;
     for (size_t i = 0; i < GATEWAY_API_FOLLOW_TAGS; i++) end_watch(self, me, i);
     drop_plan(self);
+    former_certificates_done(&self->secrets);
     self->state = GATEWAY_API_FOLLOW_NONE;
     self->give_up_ms = 0;
 }
@@ -161,7 +162,11 @@ static const ProtobufCMessage *find_namespace(void *arg, const char *name) {
 
 static const char *secret_problem(void *arg, const char *key) {
     const gateway_api_follow_t *self = arg;
-    return self->secret_problem(self->arg, key);
+    return self->secrets.secret_problem(self->secrets.arg, key);
+}
+
+static const char *choose_secret(void *arg, const char *slot, const char *key) {
+    return former_certificates_choose(&((gateway_api_follow_t *)arg)->secrets, slot, key);
 }
 
 const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
@@ -181,6 +186,7 @@ const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
                                .find_service = find_service,
                                .find_namespace = find_namespace,
                                .secret_problem = secret_problem,
+                               .choose_secret = choose_secret,
                                .published = gateway_api_follow_published(self),
                                .arg = self};
     for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
@@ -193,5 +199,6 @@ const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
                     (void *)record_ref(all.at[i]));
     }
     self->plan = gateway_api_plan(&self->arena, &view);
+    former_certificates_sweep(&self->secrets);
     return &self->plan;
 }

@@ -2,6 +2,7 @@
 //
 // It watches only while a Gateway has a Service, and only the kinds that the controller lists.
 #pragma once
+#include "actors/proxy/ingress/former_certificates.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/client/informer.h"
 #include "runtime/gateway_api/gateway_api_plan.h"
@@ -19,8 +20,7 @@ typedef struct {
     // The owner sets these.
     uint64_t tag; // the first of its tags
     informer_t *services;
-    const char *(*secret_problem)(void *arg, const char *key);
-    void *arg;
+    former_certificates_t secrets; // the owner also ticks it
 
     informer_t *informers[GATEWAY_API_FOLLOW_TAGS]; // the kinds, the ConfigMap, the Namespaces
     kind_t kinds[GATEWAY_API_KINDS];

@@ -298,10 +298,19 @@ static void remove_unused(const char *folder, const char *inner, const char *con
     if (dir) closedir(dir);
 }
 
+void haproxy_process_remove_unused(const char *folder, const char *version) {
+    char *hashed CLEANUP(free_charp) = str_printf("%s/" HAPROXY_HASHED, folder);
+    char *path CLEANUP(free_charp) = str_printf("%s/" HAPROXY_CONFIG, folder);
+    text_t config CLEANUP(text_done) = TEXT_HEAP;
+    if (access(hashed, F_OK) != 0 || fs_read(path, CONFIG_MAX_BYTES, &config, NULL) ||
+        !strstr(text_str(&config), version))
+        return;
+    remove_unused(folder, HAPROXY_ROOT, text_str(&config));
+    remove_unused(folder, HAPROXY_HASHED, text_str(&config));
+}
+
 static err_t write_gateway_files(const char *folder, const haproxy_files_t *files, why_t *why) {
     char *hashed CLEANUP(free_charp) = str_printf("%s/" HAPROXY_HASHED, folder);
-    remove_unused(folder, HAPROXY_ROOT, files->config);
-    remove_unused(folder, HAPROXY_HASHED, files->config);
     err_t err = fs_make_dirs(hashed, 0700, why);
     for (const haproxy_hashed_file_t *file = files->hashed; !err && file; file = file->next) {
         char *path CLEANUP(free_charp) = str_printf("%s/%s", hashed, file->name);

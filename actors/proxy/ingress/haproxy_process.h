@@ -56,3 +56,6 @@ const char *const *haproxy_process_prepare_trial(arena_t *arena, const char *fol
 const char *const *haproxy_process_command(arena_t *arena, const char *folder, pid_t running);
 // Returns the id of the account "haproxy", or HAPROXY_OWN_ID if the machine lacks it.
 unsigned haproxy_process_find_uid(void);
+// Deletes the listeners' sockets and files that only earlier processes use. `version` is that of
+// the process that has taken over; it does nothing if the files have another one.
+void haproxy_process_remove_unused(const char *folder, const char *version);

@@ -192,7 +192,10 @@ static void on_answer(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wa
         return pause_for(s, me, d.pid ? HANDOVER_MS : RETRY_FIRST_MS);
     s->timeouts = 0;
     s->replaced_pid = 0;
-    if (d.pid != s->pid) watch_process(s, me, d.pid);
+    if (d.pid != s->pid) {
+        watch_process(s, me, d.pid);
+        haproxy_process_remove_unused(s->folder, d.version);
+    }
     bool has_no_effect = *d.commands && hash == sent_hash;
     // One namespace's endpoints must not keep the changes of others waiting.
     bool is_outdated = !streq(d.version, wanted->files->version);

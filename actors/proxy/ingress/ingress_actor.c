@@ -28,6 +28,7 @@ enum {
     TAG_COUNTS,
     TAG_PORTS,
     TAG_LOSSES,
+    TAG_TICK,
     TAG_GATEWAYS,
     TAG_SECRET = TAG_GATEWAYS + GATEWAY_API_FOLLOW_TAGS,
     TAG_EVENTS = TAG_SECRET + CERTIFICATE_FILES_TAGS,
@@ -57,6 +58,7 @@ typedef struct {
     recorder_t recorder;
     share_events_t shares;
     certificate_files_t certificates;
+    former_certificates_t secrets; // for the Ingresses
     haproxy_sync_t haproxy;
     haproxy_host_t host;
     access_log_t log;
@@ -64,7 +66,7 @@ typedef struct {
     map_t used_services; // by key
     bool is_dirty;       // it stays set while HAProxy is not wanted
     bool has_ingresses;  // that this node serves
-    bool follows_backends, is_removed, is_list_dirty;
+    bool follows_backends, is_removed, is_list_dirty, is_ticking;
     uint64_t config_hash;
     int64_t first_start_ms; // at the latest; 0: no start is waiting
     int64_t told_revision;  // of the EndpointSlices; 0: the API servers wait for no report
@@ -134,11 +136,20 @@ static void on_message(actor_t *me, const message_t *msg, const void *body) {
     }
 }
 
+static void on_tick(ingress_t *self) {
+    self->is_ticking = false;
+    certificate_files_tick(&self->certificates);
+    self->is_list_dirty |= self->certificates.has_unlisted;
+    self->is_dirty |= former_certificates_tick(&self->secrets);
+    self->gateways.is_dirty |= former_certificates_tick(&self->gateways.secrets);
+}
+
 static void on_timer(actor_t *me, uint64_t tag) {
     ingress_t *self = actor_state(me);
     if (informers_timer(&self->informers, me, tag) || recorder_timer(&self->recorder, me, tag) ||
         gateway_api_follow_timer(&self->gateways, me, tag))
         return;
+    if (tag == TAG_TICK) on_tick(self);
     if (tag == TAG_LOSSES) map_done(&self->reported_losses);
     if (tag == TAG_COUNTS) // the sync kills an HAProxy that hangs
         self->haproxy.is_due |= !request_counts_on_timer(&self->counts, me);
@@ -181,13 +192,20 @@ static const char *secret_problem(void *arg, const char *key) {
     return certificate_id(arg, key) ? NULL : "this node has no copy";
 }
 
+static const char *choose_secret(void *arg, const char *slot, const char *key) {
+    return former_certificates_choose(&((ingress_t *)arg)->secrets, slot, key);
+}
+
 static ingress_plan_t make_plan(actor_t *me, ingress_t *self) {
     ingress_view_t view = ingress_follow_view(actor_arena(me), self->ingresses, self->classes);
     view.find_service = find_service;
     view.secret_problem = secret_problem;
+    view.choose_secret = choose_secret;
     view.arg = self;
     if (!self->has_ingresses) view.ingresses_len = 0;
-    return ingress_plan(actor_arena(me), &view);
+    const ingress_plan_t plan = ingress_plan(actor_arena(me), &view);
+    former_certificates_sweep(&self->secrets);
+    return plan;
 }
 
 // `losers` has Services by their keys.
@@ -352,6 +370,7 @@ static void remove_haproxy(actor_t *me, ingress_t *self) {
     self->is_removed = self->is_list_dirty = true;
     haproxy_sync_done(&self->haproxy, me);
     certificate_files_done(&self->certificates, me);
+    former_certificates_done(&self->secrets);
     access_log_close(&self->log, me);
     request_counts_stop(&self->counts, me);
     listener_ports_done(&self->ports);
@@ -481,6 +500,13 @@ static bool follow_wanted(actor_t *me, ingress_t *self) {
            informer_is_synced(self->list);
 }
 
+static void keep_ticking(actor_t *me, ingress_t *self) {
+    if (self->is_ticking) return;
+    self->is_ticking = self->certificates.has_unlisted || self->secrets.is_waiting ||
+                       self->gateways.secrets.is_waiting;
+    if (self->is_ticking) actor_timer(me, TAG_TICK, 1000);
+}
+
 static void settle(actor_t *me) {
     ingress_t *self = actor_state(me);
     if (!network_follow_is_known(self->settings)) return;
@@ -506,6 +532,7 @@ static void settle(actor_t *me) {
         if (listener_ports_note(&self->ports, actor_arena(me), &self->host.closed_ports))
             tell_new_ports(me);
     }
+    keep_ticking(me, self);
     if (self->haproxy.problem_reason) report_problem(me, self);
     if (self->haproxy.pid && !self->haproxy.failures)
         tell_finding(me, self, closed_ports(me, self, true));
@@ -567,10 +594,10 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
                             on_service);
     informer_subscribe_to_all(self->services, gateway_api_follow_on_service, &self->gateways);
     informers_start(&self->informers, me);
+    self->secrets = (former_certificates_t){.secret_problem = secret_problem, .arg = self};
     self->gateways = (gateway_api_follow_t){.tag = TAG_GATEWAYS,
                                             .services = self->services,
-                                            .secret_problem = secret_problem,
-                                            .arg = self};
+                                            .secrets = self->secrets};
     self->ports = (listener_ports_t){.folder = self->folder, .own_ports = &proxy->own_ports};
     self->slices = follow(self,
                           (informer_spec_t){&endpointslice_kind, .tag = TAG_SLICES,
@@ -591,6 +618,7 @@ static void stop(actor_t *me) {
     certificate_files_done(&self->certificates, me);
     access_log_close(&self->log, me);
     request_counts_stop(&self->counts, me);
+    former_certificates_done(&self->secrets);
     recorder_done(&self->recorder);
     share_events_done(&self->shares);
     gateway_api_follow_stop(&self->gateways, me);

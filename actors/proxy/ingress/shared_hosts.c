@@ -151,6 +151,14 @@ static bool has_certificate_for(const shared_hosts_divider_t *d, const char *hos
     return host && (find_claim(d, host)->has_certificate || map_get(&d->default_names, host));
 }
 
+// Returns true if the namespace has given the names to the listener: by a route, or by the
+// listener's exact hostname. cert-manager puts the Ingress of a challenge beside the Gateway.
+static bool is_given(shared_hosts_side_t side, const char *class, const char *ns) {
+    return side.route && *side.name &&
+           (streq(side.route->route_ns, ns) ||
+            (streq(side.listener->host, class) && streq(side.listener->parent->object.ns, ns)));
+}
+
 // Returns the Ingress of the claim that goes before the listener, or NULL. The default certificate
 // counts for the names that it contains, and for those that no Gateway names.
 static const Networking__Ingress *find_winner(shared_hosts_divider_t *d, const char *class,
@@ -162,9 +170,8 @@ static const Networking__Ingress *find_winner(shared_hosts_divider_t *d, const c
         (*side.name || !find_claim(d, "")->has_certificate))
         return NULL;
     if (claim->asking) return claim->asking;
-    const bool is_given = claim->secure && side.route && *side.name &&
-                          streq(side.route->route_ns, claim->secure->metadata->namespace_);
-    return is_given ? claim->second : claim->secure;
+    const Networking__Ingress *oldest = claim->secure;
+    return oldest && is_given(side, class, oldest->metadata->namespace_) ? claim->second : oldest;
 }
 
 static shared_hosts_owner_t decide_tls(shared_hosts_divider_t *d, const char *class) {
@@ -181,7 +188,7 @@ static shared_hosts_owner_t decide_tls(shared_hosts_divider_t *d, const char *cl
     if (is_https && (exact->secure || wide->secure)) return (shared_hosts_owner_t){.name = "lent"};
     // A client that sends no name may want any Ingress, and only HTTPS can be passed on.
     const bool is_free = is_https
-                             ? !is_used(side) && find_claim(d, "")->secure
+                             ? !side.route && find_claim(d, "")->secure
                              : !is_used(side) || (streq(class, NO_NAME) && d->plan->routes.len);
     return (shared_hosts_owner_t){.name = is_free ? "free" : "listener"};
 }

@@ -5,9 +5,9 @@
 // before Gateways. A TLS connection has one owner, which depends on its server name:
 //
 //     ingress    an Ingress has a certificate for the name in its `tls`. Or it serves HTTPS there,
-//                and has not given the name to a route of its own namespace
+//                and its namespace has not given the name to the listener
 //     lent       an Ingress serves HTTPS there, but only the HTTPS listener has a certificate
-//     free       no Gateway has the name, so the Ingresses without a host get it
+//     free       no route has the name, so the Ingresses without a host get it
 //     listener   all other names
 //
 // The table gets these rows. A class without a row has the owner of the next wider one:

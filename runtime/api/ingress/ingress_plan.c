@@ -346,6 +346,13 @@ static void add_rules(ingress_planner_t *p) {
 // ---- certificates -------------------------------------------------------------------------------
 
 static void add_certificate(ingress_planner_t *p, const char *host, const char *secret_key) {
+    if (p->view->choose_secret) {
+        const char *slot =
+            arena_printf(p->arena, "%s %s", or_empty(meta_of(p->ingress)->uid), host);
+        secret_key = p->view->choose_secret(p->view->arg, slot, secret_key);
+        if (!secret_key) return;
+        secret_key = arena_strdup(p->arena, secret_key);
+    }
     const char *what =
         *host ? arena_printf(p->arena, "the certificate of %s", host) : "the default certificate";
     if (is_valid_host(p, host) && claim(p, what, NULL, secret_key))
@@ -369,7 +376,7 @@ static void add_tls(ingress_planner_t *p, const Networking__IngressTLS *tls) {
     const share_limit_t *exceeded = map_get(&p->left_out_secrets, key);
     if (exceeded) return warn_of_share(p, key, exceeded);
     const char *problem = p->view->secret_problem(p->view->arg, key);
-    if (problem) {
+    if (problem && !p->view->choose_secret) {
         if (*problem) warn(p, "InvalidCertificate", "Secret %s: %s", key, problem);
         return;
     }

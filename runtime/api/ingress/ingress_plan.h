@@ -72,6 +72,8 @@ typedef struct {
     void *arg;
     // Returns 0 if there is no such Secret. NULL on nodes: they get only the Secrets that fit.
     size_t (*secret_bytes)(void *arg, const char *key);
+    // Returns the Secret to use in place of `key`, or NULL (former_certificates.h). Only on nodes.
+    const char *(*choose_secret)(void *arg, const char *slot, const char *key);
 } ingress_view_t;
 
 typedef struct {

@@ -28,7 +28,7 @@ certificate() { # NAME
         -keyout "$WORK/$1.key" -out "$WORK/$1.crt" 2> /dev/null
     ctl create secret tls "$1" --cert="$WORK/$1.crt" --key="$WORK/$1.key" > /dev/null
 }
-for name in pod listener second ingress; do certificate $name; done
+for name in pod listener second ingress next newer; do certificate $name; done
 apply << 'Y'
 apiVersion: v1
 kind: ConfigMap
@@ -189,8 +189,16 @@ ctl patch service named-troupe -p '{"spec":{"loadBalancerSourceRanges":null}}' >
 await 15 is '^8001 ' fetch http://named:8092/
 ctl patch gateway named --type=merge -p '{"spec":{"tls":{"frontend":{}}}}' > /dev/null
 soon "nor that of a Gateway that is refused later" ' 404$' fetch http://named:8092/
+ctl create namespace other > /dev/null
+put Gateway 'newer, namespace: other' 'gatewayClassName: troupe, listeners: [{name: a, port: 8094, protocol: HTTP, hostname: newer}]'
+put HTTPRoute 'newer, namespace: other' 'parentRefs: [{name: newer}], rules: [{filters: [{type: RequestRedirect, requestRedirect: {scheme: https}}]}]'
+await 15 is ' 302$' fetch http://newer:8094/
+put Gateway wide 'gatewayClassName: troupe, listeners: [{name: a, port: 8094, protocol: HTTP}]'
+await 15 is '^8002 ' fetch http://any:8094/
+check "an edit of an older Gateway takes no host from a running one" is ' 302$' fetch http://newer:8094/
+ctl -n other delete gateway/newer httproute/newer > /dev/null
 ctl delete gateway/named gateway/wide httproute/named httproute/wide httproute/hidden > /dev/null
-await 15 is '^0$' on w1 sh -c 'ss -ltn | grep -c ":8092 "'
+await 15 is '^0$' on w1 sh -c 'ss -ltn | grep -c ":809[24] "'
 
 # ---- changes ----------------------------------------------------------------------------------------------
 before=$(haproxy_pid)
@@ -252,6 +260,22 @@ soon "a change arrives after a kill" '^8001 ' fetch http://shop/
 touch "$WORK/shop.stop"
 soon "no request has failed" '^done: .* 0 failures' cat "$WORK/shop.load.log"
 soon "nor that of a connection from before the reloads" '^done: 2 answers, 0 failures' cat "$WORK/shop.idle.log"
+
+# Prints each certificate that a new connection gets, until it is the wanted one.
+certificates_until() { # NAME URL
+    local got end=$((SECONDS + $(limit_s 15)))
+    until [[ ${got:-} = *"CN=$1" ]] || ((SECONDS > end)); do got=$(subject "$2"); echo "${got#*CN=}"; done | uniq | xargs -d '\n'
+}
+name_secret() { ctl patch "$1" --type=json -p "[{\"op\":\"replace\",\"path\":\"$2\",\"value\":\"$3\"}]" > /dev/null; } # OBJECT PATH NAME
+name_secret gateway/web /spec/listeners/2/tls/certificateRefs/0/name next
+check "a listener keeps its certificate until the next one is there" is '^(listener )?next$' certificates_until next https://shop/
+name_secret ingress/old /spec/tls/0/secretName newer
+check "so does an Ingress" is '^(ingress )?newer$' certificates_until newer https://old/
+name_secret gateway/web /spec/listeners/2/tls/certificateRefs/0/name missing
+check "a missing Secret leaves the other one in use" is '^(next )?second$' certificates_until second https://shop/
+name_secret gateway/web /spec/listeners/2/tls/certificateRefs/0/name listener
+ctl patch service web-troupe -p '{"metadata":{"ownerReferences":null}}' > /dev/null
+soon "a Service without an owner is adopted" '^web$' ctl get service web-troupe -o jsonpath='{.metadata.ownerReferences[*].name}'
 
 route moved '{filters: [{type: RequestRedirect, requestRedirect: {hostname: new, statusCode: 301}}]}'
 route cors "{$(to 8001), filters: [{type: CORS, cors: {allowOrigins: ['https://app:443']}}]}"
@@ -337,6 +361,13 @@ WAIT=2 soon "a new port is served at the address" '^8001 ' fetch http://taken:80
 WAIT=2 check "a program of the node is not" is ' 000$' fetch http://taken:8083/
 AT=$(address_of web)
 WAIT=2 soon "also the first one" '^8001 ' fetch https://shop/
+for node in m1 w1; do
+    apply <<< "{apiVersion: v1, kind: Pod, metadata: {name: port-$node}, spec: {nodeName: $node, terminationGracePeriodSeconds: 0,
+        containers: [{name: main, image: nginx, ports: [{containerPort: 80, hostPort: 8080}]}]}}"
+    await 30 is 'Welcome to nginx' on m1 curl -s --noproxy '*' --max-time 2 "http://${IP_OF[$node]:-$IP}:8080/"
+done
+check "a host port does not take the port of that address" is '^8001 ' fetch http://shop:8080/
+ctl delete pod port-m1 port-w1 > /dev/null
 check "but no Ingress" is ' 404$' fetch http://old/
 AT=$IP check "which stays on the nodes" is '^8002 .* 200$' fetch https://old/
 AT=$IP soon "where the Gateways are not" ' 404$' fetch http://shop/

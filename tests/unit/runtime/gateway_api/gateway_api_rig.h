@@ -64,7 +64,7 @@ static const char *rig_find_bundle(void *arg, const char *key) {
     return has_suffix(key, "/good") ? "PEM" : pem.at;
 }
 
-// Takes `has_pool`, `is_partial` and `services` from `more`.
+// Takes `has_pool`, `is_partial`, `services` and `published` from `more`.
 static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_api_view_t more) {
     nodes_t all;
     why_t why;
@@ -74,6 +74,7 @@ static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_
                                .has_pool = more.has_pool,
                                .is_partial = more.is_partial,
                                .services = more.services,
+                               .published = more.published,
                                .find_service = rig_find_service,
                                .find_namespace = rig_find_namespace,
                                .secret_problem = rig_secret_problem,

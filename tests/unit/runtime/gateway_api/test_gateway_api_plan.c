@@ -61,6 +61,14 @@ Test(gateway_api_plan, more_conditions_go_first_and_then_the_older_route)
     ASSERT_NO_LEAKS();
 }
 
+Test(gateway_api_plan, a_match_of_all_calls_takes_only_grpc)
+{
+    expect_plan(WEB ROUTE("d", "r", "rules: [{" TO(80) "}]")
+                    GATEWAY_API_OBJECT("GRPCRoute", "d", "s",
+                                       "spec: {parentRefs: [{name: g}], rules: [{" TO(81) "}]}"),
+                "a|| type,application/grpc|grpc|to,1,d_web_81_h2c!to,1,d_web_80_http\n");
+}
+
 Test(gateway_api_plan, a_route_gets_the_hosts_that_it_shares_with_a_listener)
 {
     expect_plan(CLASS GATEWAY("g", LISTENER("a", "hostname: '*.b.c'"), "")
@@ -113,8 +121,9 @@ Test(gateway_api_plan, a_backend_of_another_namespace_needs_its_grant)
 Test(gateway_api_plan, a_listener_without_its_certificate_serves_no_route)
 {
     expect_plan(SECURE("{name: good}"), "a|| fail\n");
-    expect_plan(SECURE("{name: good}, {name: bad}"),
-                "a unresolved InvalidCertificateRef\na| closed\n");
+    expect_plan(SECURE("{name: bad}, {name: good}"),
+                "a unresolved InvalidCertificateRef\na|| fail\n");
+    expect_plan(SECURE("{name: bad}"), "a unresolved InvalidCertificateRef\na| closed\n");
     expect_plan(SECURE("{namespace: e, name: good}"), "a unresolved RefNotPermitted\na| closed\n");
     expect_plan(SECURE("{namespace: e, name: good}") GRANT("Gateway", "kind: Secret"),
                 "a|| fail\n");
@@ -305,6 +314,32 @@ Test(gateway_api_plan, a_route_reports_the_hosts_that_an_older_gateway_takes)
     expect_plan(OLDER ROUTE("d", "r", "hostnames: [x]"), "a|x| fail\n");
     expect_plan(OLDER ROUTE("d", "r", ""), "a|| fail\n");
     ASSERT_NO_LEAKS();
+}
+
+// Returns the names of the owners. The ConfigMap has the claims of the plan `before`.
+static const char *owners_after(arena_t *arena, const char *before, const char *yaml) {
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t first = rig_plan(arena, before);
+    const char *fields = arena_printf(arena, "data[" GATEWAY_API_CLAIMS "]=%s",
+                                      gateway_api_print_claims(arena, &first));
+    text_t names = {.arena = arena};
+    const gateway_api_view_t view = {.published =
+                                         build(arena, &core__config_map__descriptor, fields)};
+    CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan_of(arena, yaml, view);
+    for (size_t i = 0; i < plan.owners.len; i++) text_add(&names, plan.owners.at[i]->name);
+    return text_str(&names);
+}
+
+Test(gateway_api_plan, an_edit_of_an_older_gateway_takes_nothing_from_a_running_one)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+#define BOTH(added, newer) \
+    CLASS GATEWAY("g", LISTENER("a", "hostname: a") added, "") FOREIGN("h", LISTENER("b", newer))
+    const char *const named = BOTH("", "hostname: b.x"), *const wide = BOTH("", "");
+    cr_expect_str_eq(owners_after(&arena, named, BOTH(LISTENER("w", ""), "hostname: b.x")), "abw");
+    cr_expect_str_eq(
+        owners_after(&arena, named, BOTH(LISTENER("s", "hostname: b.x"), "hostname: b.x")), "ab");
+    cr_expect_str_eq(owners_after(&arena, wide, BOTH(LISTENER("n", "hostname: '*.x'"), "")), "ab");
+    cr_expect_str_eq(owners_after(&arena, WEB, BOTH(LISTENER("w", ""), "hostname: b.x")), "wa");
 }
 
 Test(gateway_api_plan, a_listener_set_that_is_not_admitted_claims_nothing)

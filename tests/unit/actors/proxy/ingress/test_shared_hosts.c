@@ -88,12 +88,14 @@ static void expect_owner(const char *name, const char *wanted, scene_t s) {
 #define EXPECT_OWNER(name, wanted, ...) expect_owner(name, wanted, (scene_t){__VA_ARGS__})
 #define NAMED(type, ns)                 .protocol = (type), .listener_host = "a.x", .route_ns = (ns)
 
-Test(shared_hosts, an_ingress_gives_a_name_only_to_a_route_of_its_namespace)
+Test(shared_hosts, an_ingress_gives_a_name_only_to_its_own_namespace)
 {
     EXPECT_OWNER("a.x", "listener", NAMED(PASSTHROUGH, "d"));
     EXPECT_OWNER("a.x", "listener", NAMED(PASSTHROUGH, "e"), .ingress_ns = "e");
     EXPECT_OWNER("a.x", "listener", NAMED(PASSTHROUGH, "d"), .default_names = "a.x ");
-    EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, "e"));
+    EXPECT_OWNER("a.x", "listener", NAMED(TERMINATE, "e"));
+    EXPECT_OWNER("a.x", "ingress, loses TLS", .protocol = PASSTHROUGH, .listener_host = "*.x",
+                 .route_ns = "e", .route_host = "a.x");
     EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(TERMINATE, "d"), .ingress_ns = "e");
     EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, NULL));
     EXPECT_OWNER("a.x", "ingress, loses TLS", .protocol = PASSTHROUGH, .route_ns = "d");
@@ -114,7 +116,7 @@ Test(shared_hosts, an_https_listener_lends_its_certificate_if_the_ingresses_have
     EXPECT_OWNER("a.x", "lent, loses rules", NAMED(HTTPS, "e"), .tls_host = "a.x");
     EXPECT_OWNER("a.x", "lent, loses rules", NAMED(HTTPS, "e"), .default_names = "b.x ");
     EXPECT_OWNER("a.x", "lent, loses rules", NAMED(HTTPS, "d"), .default_names = "*.x ");
-    EXPECT_OWNER("a.x", "ingress, loses rules, loses TLS", NAMED(HTTPS, "e"),
+    EXPECT_OWNER("a.x", "ingress, loses rules, loses TLS", NAMED(HTTPS, "d"), .ingress_ns = "e",
                  .default_names = "*.x ");
     EXPECT_OWNER("a.x", "ingress, loses rules, loses TLS", NAMED(HTTPS, "d"), .tls_host = "a.x",
                  .has_secret = true);
@@ -133,6 +135,7 @@ Test(shared_hosts, rules_without_a_host_get_the_names_that_no_route_has)
     EXPECT_OWNER("a.b.x", "listener", BESIDE_ONE_ROUTE);
     EXPECT_OWNER("a.y", "free", BESIDE_ONE_ROUTE);
     EXPECT_OWNER("", "free", BESIDE_ONE_ROUTE);
+    EXPECT_OWNER("a.x", "free", .protocol = HTTPS, .listener_host = "*.x", .ingress_host = "");
     EXPECT_OWNER("a.y", "listener, Ingress loses", .protocol = HTTPS, .route_ns = "e",
                  .ingress_host = "");
 }
@@ -171,8 +174,9 @@ static void check_name(arena_t *arena, scene_t s, shared_hosts_t division, const
     const char *scene = arena_printf(arena, "%s for %s, rule '%s', tls '%s':\n%s", owner, name,
                                      s.ingress_host, or_empty(s.tls_host), gateway_of(arena, s));
     // An Ingress keeps its HTTPS, whatever another namespace does.
-    if (is_listened && is_of_ingress && !is_beaten &&
-        (s.has_secret || !is_routed || !streq(s.route_ns, "d")))
+    const bool is_given =
+        is_routed && (streq(s.route_ns, "d") || streq(or_empty(s.listener_host), name));
+    if (is_listened && is_of_ingress && !is_beaten && (s.has_secret || !is_given))
         cr_assert(streq(owner, "ingress") || (!s.has_secret && streq(owner, "lent")), "%s", scene);
     // A route keeps each name that no Ingress has, and no loss is silent.
     if (is_routed && (!is_of_ingress || is_beaten))
