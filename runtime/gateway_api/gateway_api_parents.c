@@ -137,7 +137,8 @@ const char *gateway_api_print_claims(arena_t *arena, const gateway_api_plan_t *p
 }
 
 static void read_granted(gateway_api_planner_t *p) {
-    const char *all = or_empty(gateway_api_published(p->view->published, GATEWAY_API_CLAIMS, ""));
+    const char *all = p->view->claims;
+    if (!all) all = or_empty(gateway_api_published(p->view->published, GATEWAY_API_CLAIMS, ""));
     for (char *rest = arena_strdup(&p->scratch, all), *one; !is_empty(one = strsep(&rest, " "));)
         map_put(&p->granted, one, p);
 }

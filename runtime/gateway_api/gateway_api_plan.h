@@ -18,6 +18,9 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/gateway_api/gateway_api_kinds.h"
 
+// What the filters of a rule may add to a message. HAProxy keeps that much room in each buffer.
+enum { GATEWAY_API_FILTERS_MAX_BYTES = 10 << 10 };
+
 typedef struct {
     const ProtobufCMessage *const *at;
     size_t len;
@@ -41,6 +44,7 @@ typedef struct {
     const char *(*service_problem)(void *arg, const char *key);
     // Returns a node that cannot listen on the port, or NULL. `node` "": any one. Not on nodes.
     const char *(*find_taken_port)(void *arg, const char *node, int port);
+    const char *claims;               // as the last plan has printed them; NULL: as published
     const Core__ConfigMap *published; // may be NULL
     void *arg;
 } gateway_api_view_t;

@@ -64,6 +64,7 @@ static bool covers(const char *pattern, const char *host) {
 
 // Returns the narrower of the two hosts, or NULL if they have nothing in common.
 static const char *shared_host(const gateway_api_listener_t *l, const char *host) {
+    assert(l->host && host);
     if (l->mode == GATEWAY_API_MODE_TCP || covers(host, l->host)) return l->host;
     return covers(l->host, host) ? host : NULL;
 }

@@ -167,13 +167,18 @@ static bool add_filter(gateway_api_reader_t *r, text_t *steps, const node_t *fil
     return refuse(r, "the filter ", type);
 }
 
-static bool add_filters(gateway_api_reader_t *r, text_t *steps, const node_t *owner) {
+// `room_bytes` is what these filters may add to a message. They subtract their part.
+static bool add_filters(gateway_api_reader_t *r, text_t *steps, const node_t *owner,
+                        ptrdiff_t *room_bytes) {
     const node_t *all = node_get(owner, "filters");
     if (all && (all->type != NODE_LIST || r->route->object.kind >= GATEWAY_API_TLS))
         return refuse(r, "these filters", "");
     bool is_valid = true;
+    size_t at = steps->len;
     GATEWAY_API_EACH(filter, owner, "filters") is_valid &= add_filter(r, steps, filter);
-    return is_valid;
+    for (; at < steps->len; at += steps->at[at] == '%' ? strlen("%XX") : 1) --*room_bytes;
+    static_assert(GATEWAY_API_FILTERS_MAX_BYTES == 10 << 10);
+    return *room_bytes >= 0 ? is_valid : refuse(r, "filters of more than 10 KiB", "");
 }
 
 // ---- what a rule does ---------------------------------------------------------------------------
@@ -201,7 +206,8 @@ static int weight_of(const node_t *reference) {
 }
 
 // A backend that is not valid keeps its part of the requests, and they fail.
-static bool add_backends(gateway_api_reader_t *r, text_t *steps, const node_t *rule) {
+static bool add_backends(gateway_api_reader_t *r, text_t *steps, const node_t *rule,
+                         ptrdiff_t room_bytes) {
     long long total = 0;
     bool is_valid = true;
     GATEWAY_API_EACH(one, rule, "backendRefs") total += weight_of(one);
@@ -211,7 +217,7 @@ static bool add_backends(gateway_api_reader_t *r, text_t *steps, const node_t *r
             gateway_api_find_backend(r->p, r->route, one, r->is_terminated);
         assert(backend || r->route->unresolved.reason);
         text_addf(steps, "|to,%d,%s", weight_of(one), backend ? backend->name : "");
-        is_valid &= add_filters(r, steps, one);
+        is_valid &= add_filters(r, steps, one, &(ptrdiff_t){room_bytes});
         if (!backend) continue;
         gateway_api_use_t use = {.backend = backend, .next = r->rules.uses};
         r->rules.uses = arena_dup(r->p->arena, &use, sizeof use);
@@ -332,9 +338,10 @@ static void add_rule(gateway_api_reader_t *r, const node_t *rule) {
     text_t actions = {.arena = &r->p->scratch};
     r->number++;
     bool is_valid = !rule || has_only(r, rule, is_stream ? of_streams : known);
-    is_valid &= add_filters(r, &actions, rule);
+    ptrdiff_t room_bytes = GATEWAY_API_FILTERS_MAX_BYTES;
+    is_valid &= add_filters(r, &actions, rule, &room_bytes);
     is_valid &= add_timeout(r, &actions, node_get(rule, "timeouts"));
-    is_valid &= add_backends(r, &actions, rule);
+    is_valid &= add_backends(r, &actions, rule, room_bytes);
     const node_t *match = is_stream ? NULL : gateway_api_first(rule, "matches");
     const char *kept = is_valid ? arena_strdup(r->p->arena, text_str(&actions)) : NULL;
     do add_match(r, match, kept);

@@ -40,6 +40,7 @@ typedef struct {
 typedef struct {
     map_t inputs; // "KIND KEY" -> gateway_api_input_t *, owned
     map_t taken;  // during a plan: "PORT NODE", and "PORT " for any node -> the node's name
+    char *claims; // owned; the next plan gets them if the ConfigMap is missing
     uint64_t pass;
     bool is_defined;
 } gateway_api_controller_t;
@@ -354,7 +355,8 @@ static node_t *wanted_data(controller_t *c, const gateway_api_view_t *view,
         if (plan->parents.at[i]->is_forbidden && plan->parents.at[i]->listeners)
             publish(c, data, GATEWAY_API_FORBIDDEN,
                     object_meta_read(plan->parents.at[i]->object.message)->uid, "true");
-    publish(c, data, GATEWAY_API_CLAIMS, "", gateway_api_print_claims(controller_arena(c), plan));
+    publish(c, data, GATEWAY_API_CLAIMS, "",
+            ((gateway_api_controller_t *)controller_state(c))->claims);
     for (size_t i = 0; i < plan->policies.len; i++)
         if (plan->policies.at[i]->pem)
             publish(c, data, GATEWAY_API_AUTHORITY,
@@ -404,11 +406,14 @@ static void sync_all(controller_t *c) {
     const network_settings_t settings = network_settings_of(
         use_object(c, CONFIGMAPS, NETWORK_SETTINGS_NAMESPACE "/" NETWORK_SETTINGS_NAME));
     view.published = use_object(c, CONFIGMAPS, GATEWAY_API_NAMESPACE "/" GATEWAY_API_MAP);
+    view.claims = view.published ? NULL : self->claims;
     view.is_on = settings.has_ingress;
     view.has_pool = settings.pool.len;
     read_taken_ports(c, &self->taken);
     CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = gateway_api_plan(&arena, &view);
     map_done(&self->taken);
+    free(self->claims);
+    self->claims = str_dup(gateway_api_print_claims(&arena, &plan));
     note_class(c, &view);
     note_map(c, &view, &plan);
     char now[TIME_TEXT_MAX];
@@ -487,6 +492,7 @@ static void stop(controller_t *c) {
     self->pass++;
     forget_unused(self);
     map_done(&self->inputs);
+    free(x_steal(&self->claims));
 }
 
 const controller_def_t gateway_api_controller = {

@@ -39,6 +39,9 @@ static void on_object(void *arg, const record_t *was, const record_t *is) {
 
 static void on_published(void *arg, const record_t *was, const record_t *is) {
     gateway_api_follow_t *self = arg;
+    if (!is) return;
+    record_unref(&self->published);
+    self->published = (record_t *)record_ref(is);
     self->is_dirty = self->has_new_list = true;
 }
 
@@ -73,14 +76,9 @@ static void begin_watch(gateway_api_follow_t *self, actor_t *me, size_t at, info
 }
 
 const Core__ConfigMap *gateway_api_follow_published(const gateway_api_follow_t *self) {
-    const record_t *r =
-        self->informers[PUBLISHED]
-            ? informer_get(self->informers[PUBLISHED], GATEWAY_API_NAMESPACE, GATEWAY_API_MAP)
-            : NULL;
-    return r ? RECORD_AS(Core__ConfigMap, r) : NULL;
+    return self->published ? RECORD_AS(Core__ConfigMap, self->published) : NULL;
 }
 
-// While the ConfigMap is missing, the watches stay as they are.
 static void follow_kinds(gateway_api_follow_t *self, actor_t *me) {
     const Core__ConfigMap *published = gateway_api_follow_published(self);
     for (gateway_api_kind_t k = 0; published && k < GATEWAY_API_KINDS; k++) {
@@ -142,6 +140,7 @@ void gateway_api_follow_stop(gateway_api_follow_t *self, actor_t *me) {
     self->has_new_list |= self->informers[PUBLISHED] != NULL;
     for (size_t i = 0; i < GATEWAY_API_FOLLOW_TAGS; i++) end_watch(self, me, i);
     drop_plan(self);
+    record_unref(&self->published);
     former_certificates_done(&self->secrets);
     self->state = GATEWAY_API_FOLLOW_NONE;
     self->give_up_ms = 0;

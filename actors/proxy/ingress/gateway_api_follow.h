@@ -25,6 +25,7 @@ typedef struct {
     informer_t *informers[GATEWAY_API_FOLLOW_TAGS]; // the kinds, the ConfigMap, the Namespaces
     kind_t kinds[GATEWAY_API_KINDS];
     char versions[GATEWAY_API_KINDS][GATEWAY_API_VERSION_BYTES];
+    record_t *published; // the last ConfigMap, also after its deletion; owned
     gateway_api_follow_state_t state;
     int64_t give_up_ms; // when the wait for a refused list ends; 0: none is refused
     arena_t arena;

@@ -16,7 +16,8 @@ enum {
     FDS_FOR_REQUESTS = FDS_MAX - 1000, // the rest is for new clients
     CONNECTIONS_PER_ADDRESS = 16,      // beyond FDS_UNSHARED
     HEADER_DEFAULT_BYTES = 32 << 10,
-    BUFFER_EXTRA_BYTES = 2 << 10, // for added headers, and for HAProxy's index of them
+    BUFFER_EXTRA_BYTES = 2 << 10,    // for added headers, and for HAProxy's index of them
+    REWRITE_DEFAULT_BYTES = 1 << 10, // the part of a buffer that HAProxy keeps free of the body
     TIMEOUT_DEFAULT_MS = 10 * 60 * 1000,
     TUNNEL_TIMEOUT_MIN_MS = 60 * 60 * 1000,
 };
@@ -198,7 +199,20 @@ static void add_hashed_files(arena_t *arena, const haproxy_host_t *host, const i
 
 // ---- the configuration --------------------------------------------------------------------------
 
-static void add_global(text_t *out, const haproxy_host_t *host) {
+// HAProxy keeps at most half of a buffer free, so the rest must be as large.
+static void add_buffers(text_t *out, const ingress_settings_t *s, bool has_gateways) {
+    long long bytes =
+        (s->header_bytes ? s->header_bytes : HEADER_DEFAULT_BYTES) + BUFFER_EXTRA_BYTES;
+    if (has_gateways) {
+        const long long free_bytes = GATEWAY_API_FILTERS_MAX_BYTES + BUFFER_EXTRA_BYTES;
+        bytes -= REWRITE_DEFAULT_BYTES;
+        bytes = free_bytes + (bytes > free_bytes ? bytes : free_bytes);
+        text_addf(out, "  tune.maxrewrite %lld\n", free_bytes);
+    }
+    text_addf(out, "  tune.bufsize %lld\n  tune.http.maxhdr 1000\n", bytes);
+}
+
+static void add_global(text_t *out, const haproxy_host_t *host, bool has_gateways) {
     if (host->lacks_account)
         text_addf(out, "  uid %d\n  gid %d\n", HAPROXY_OWN_ID, HAPROXY_OWN_ID);
     else
@@ -209,10 +223,7 @@ static void add_global(text_t *out, const haproxy_host_t *host) {
               "  nbthread %d\n"
               "  fd-hard-limit %d\n",
               host->folder, host->folder, host->threads, FDS_MAX);
-    const ingress_settings_t *s = &host->settings;
-    long long header_bytes = s->header_bytes ? s->header_bytes : HEADER_DEFAULT_BYTES;
-    text_addf(out, "  tune.bufsize %lld\n  tune.http.maxhdr 1000\n",
-              header_bytes + BUFFER_EXTRA_BYTES);
+    add_buffers(out, &host->settings, has_gateways);
     text_add(out, "  noreuseport\n" // a second server on these ports must fail
                   "  hard-stop-after 1h\n"
                   "  tune.pattern.cache-size 0\n"
@@ -651,7 +662,7 @@ haproxy_files_t haproxy_config_render(arena_t *arena, const haproxy_host_t *host
                              .certificate_list = render_certificates(arena, host, plan),
                              .old_processes_max = count_old_processes(plan, servers)};
     text_t start = {.arena = arena}, empty = {.arena = arena}, filled = {.arena = arena};
-    add_global(&start, host);
+    add_global(&start, host, plan->gateways);
     if (plan->gateways) {
         add_hashed_files(arena, host, plan, &files);
         files.table = haproxy_table_render(arena, plan);

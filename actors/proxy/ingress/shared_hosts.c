@@ -211,7 +211,7 @@ static void add_loss(shared_hosts_divider_t *d, const char *kind, shared_hosts_l
 static void add_listener_loss(shared_hosts_divider_t *d, shared_hosts_side_t side,
                               const Networking__Ingress *winner, const char *kind,
                               const char *host) {
-    if (!winner || !is_used(side)) return;
+    if (!winner || !side.listener || !is_used(side)) return;
     const char *message =
         arena_printf(d->arena,
                      "Ingress %s/%s has %s for %s, and goes before listener %.253s; to undo that, "

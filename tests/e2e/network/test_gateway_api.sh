@@ -36,6 +36,7 @@ metadata: {name: echo}
 data:
   default.conf: |
     access_log off;
+    large_client_header_buffers 4 64k;
     server {
       listen 8001; listen 8002; listen 8443 ssl;
       ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key;
@@ -196,6 +197,13 @@ await 15 is ' 302$' fetch http://newer:8094/
 put Gateway wide 'gatewayClassName: troupe, listeners: [{name: a, port: 8094, protocol: HTTP}]'
 await 15 is '^8002 ' fetch http://any:8094/
 check "an edit of an older Gateway takes no host from a running one" is ' 302$' fetch http://newer:8094/
+put Gateway wide 'gatewayClassName: troupe, listeners: [{name: a, port: 8094, protocol: HTTP, hostname: newer}]'
+await 15 is HostnameConflict conditions gateway/wide '.listeners[0]'
+ctl -n kube-system delete configmap troupe-gateway-api > /dev/null
+await 15 ctl -n kube-system get configmap troupe-gateway-api
+await 15 is ' 404$' fetch http://any:8094/
+check "nor after the list of claims was deleted" is ' 302$' fetch http://newer:8094/
+check "by the status, too" is HostnameConflict conditions gateway/wide '.listeners[0]'
 ctl -n other delete gateway/newer httproute/newer > /dev/null
 ctl delete gateway/named gateway/wide httproute/named httproute/wide httproute/hidden > /dev/null
 await 15 is '^0$' on w1 sh -c 'ss -ltn | grep -c ":809[24] "'
@@ -213,7 +221,7 @@ check_same "users' text stays text" "8001 /%25%5Bsrc%5D%20x/d%2Fe?q|=a%2Cb+c a=$
 long=$(printf '%04000d' 0)
 route long "{$(to 8001), filters: [{type: ResponseHeaderModifier, responseHeaderModifier: {add: [{name: a, value: '$long'}, {name: b, value: '1$long'}]}}]}"
 soon "a long rule arrives whole" "^b: 1$long.$" fetch -i http://long/
-# With this padding, HAProxy's buffer has no room for 4,000 more bytes.
+# This padding, like a body, fills the part of HAProxy's buffer that is not kept for filters.
 padded() { fetch -H "x-pad: $(printf '%031000d' 0)" -o /dev/null "$@"; }
 filtered() { echo "{matches: [{path: {value: /$1}}], $(to 8001), filters: [{type: ${2^}, $3: {$4}}]},"; } # PATH TYPE KEY FILTER
 route full "$(filtered set RequestHeaderModifier requestHeaderModifier "set: [{name: b, value: '$long'}]"
@@ -222,9 +230,10 @@ route full "$(filtered set RequestHeaderModifier requestHeaderModifier "set: [{n
     filtered host URLRewrite urlRewrite 'hostname: other'
     filtered empty RequestHeaderModifier requestHeaderModifier "set: [{name: X-A, value: ''}], remove: [Accept]"
     filtered response ResponseHeaderModifier responseHeaderModifier "add: [{name: a, value: '$(printf '%036000d' 0)'}]")"
-soon "a response without room for its header fails" ' 502$' fetch http://full/response
+soon "a rule that would add too much fails" ' 500$' fetch http://full/response
+soon "and says so" '^PartiallyInvalid=True .*10 KiB' conditions httproute/full '.parents[0]'
 for path in set add path host empty; do check "the filter for /$path works" is ' 200$' fetch "https://full/$path?q"; done
-for path in set add path; do check "a request without room for /$path fails" is ' 500$' padded http://full/$path; done
+for path in set add path; do check "a full request has room for /$path" is ' 200$' padded http://full/$path; done
 route guarded "{matches: [{path: {value: /admin}}], $(to 8001), filters: [{type: ExtensionRef, extensionRef: {name: password}}]}, {$(to 8001)}"
 soon "a rule with an unknown filter fails" ' 500$' fetch http://guarded/admin/x
 check "the other rule serves" is ' 200$' fetch http://guarded/

@@ -16,9 +16,9 @@ typedef struct {
     const char *tls_host;                  // NULL: the Ingress has no `tls` entry
     bool has_secret;                       // that entry is usable
     const char *default_names;             // NULL: there is no default certificate
-} scene_t;
+} shared_hosts_scene_t;
 
-static const char *gateway_of(arena_t *arena, scene_t s) {
+static const char *gateway_of(arena_t *arena, shared_hosts_scene_t s) {
     text_t yaml = {.arena = arena};
     text_addf(&yaml,
               CLASS GATEWAY("g",
@@ -37,7 +37,7 @@ static const char *gateway_of(arena_t *arena, scene_t s) {
 }
 
 // The losses have no listeners any more.
-static shared_hosts_t divide(arena_t *arena, scene_t s) {
+static shared_hosts_t divide(arena_t *arena, shared_hosts_scene_t s) {
     CLEANUP(gateway_api_plan_done)
     gateway_api_plan_t gateways = rig_plan(arena, gateway_of(arena, s));
     const Networking__Ingress *ingress =
@@ -74,7 +74,7 @@ static const char *owner_of(arena_t *arena, shared_hosts_t division, const char 
     return owner;
 }
 
-static void expect_owner(const char *name, const char *wanted, scene_t s) {
+static void expect_owner(const char *name, const char *wanted, shared_hosts_scene_t s) {
     CLEANUP(arena_done) arena_t arena = {0};
     const shared_hosts_t division = divide(&arena, s);
     text_t out = {.arena = &arena};
@@ -85,8 +85,9 @@ static void expect_owner(const char *name, const char *wanted, scene_t s) {
                                                                  : ", loses rules");
     cr_expect_str_eq(text_str(&out), wanted, "got '%s', wanted '%s'", text_str(&out), wanted);
 }
-#define EXPECT_OWNER(name, wanted, ...) expect_owner(name, wanted, (scene_t){__VA_ARGS__})
-#define NAMED(type, ns)                 .protocol = (type), .listener_host = "a.x", .route_ns = (ns)
+#define EXPECT_OWNER(name, wanted, ...) \
+    expect_owner(name, wanted, (shared_hosts_scene_t){__VA_ARGS__})
+#define NAMED(type, ns) .protocol = (type), .listener_host = "a.x", .route_ns = (ns)
 
 Test(shared_hosts, an_ingress_gives_a_name_only_to_its_own_namespace)
 {
@@ -143,12 +144,12 @@ Test(shared_hosts, rules_without_a_host_get_the_names_that_no_route_has)
 Test(shared_hosts, an_exact_host_goes_before_a_wildcard_also_at_a_closed_listener)
 {
     CLEANUP(arena_done) arena_t arena = {0};
-    scene_t s = {.protocol = HTTPS,
-                 .route_ns = "e",
-                 .route_host = "a.x",
-                 .ingress_host = "*.x",
-                 .tls_host = "*.x",
-                 .has_secret = true};
+    shared_hosts_scene_t s = {.protocol = HTTPS,
+                              .route_ns = "e",
+                              .route_host = "a.x",
+                              .ingress_host = "*.x",
+                              .tls_host = "*.x",
+                              .has_secret = true};
     expect_owner("a.x", "listener", s);
     expect_owner("b.x", "ingress", s);
     expect_owner("a.b.x", "listener", s);
@@ -163,7 +164,8 @@ static bool covers(const char *pattern, const char *name, bool has_one_label) {
     return has_one_label ? streq(strchrnul(name, '.'), pattern + 1) : has_suffix(name, pattern + 1);
 }
 
-static void check_name(arena_t *arena, scene_t s, shared_hosts_t division, const char *name) {
+static void check_name(arena_t *arena, shared_hosts_scene_t s, shared_hosts_t division,
+                       const char *name) {
     const char *owner = owner_of(arena, division, name);
     const bool is_listened = covers(s.listener_host, name, false);
     const bool is_routed = is_listened && s.route_ns && covers(s.route_host, name, false);
@@ -194,12 +196,12 @@ Test(shared_hosts, no_combination_takes_a_name_from_another_namespace_silently)
     enum { SCENES = 3 * 5 * 3 * 5 * 5 * 2 * 2 };
     for (size_t i = 0; i < SCENES; i++) {
         CLEANUP(arena_done) arena_t arena = {0};
-        scene_t s = {.protocol = protocols[i % 3],
-                     .listener_host = hosts[i / 3 % 5],
-                     .route_ns = namespaces[i / 15 % 3],
-                     .route_host = hosts[i / 45 % 5],
-                     .ingress_host = or_empty(hosts[i / 225 % 5]),
-                     .default_names = i / 1125 % 2 ? "*.x " : NULL};
+        shared_hosts_scene_t s = {.protocol = protocols[i % 3],
+                                  .listener_host = hosts[i / 3 % 5],
+                                  .route_ns = namespaces[i / 15 % 3],
+                                  .route_host = hosts[i / 45 % 5],
+                                  .ingress_host = or_empty(hosts[i / 225 % 5]),
+                                  .default_names = i / 1125 % 2 ? "*.x " : NULL};
         s.has_secret = i / 2250 && *s.ingress_host;
         s.tls_host = s.has_secret ? s.ingress_host : NULL;
         const shared_hosts_t division = divide(&arena, s);
