@@ -8,6 +8,7 @@
 #include "cri/google.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
+#include "runtime/format/number.h"
 #include <signal.h>
 
 // Starting pods is bound by the kernel and the shims: more than four at once only wait for each
@@ -97,18 +98,19 @@ static bool is_removal(const cri_route_t *route) {
            route->request == &cri__remove_pod_sandbox_request__descriptor;
 }
 
-typedef struct {
+typedef struct cri_call {
     actor_t *me;
     const cri_route_t *route;
     caller_t *caller;
     char *namespace_name;
-    blob_t *request; // until it is sent; it stays for pulls, starts and a pod's image status
+    blob_t *request; // until it is sent, unless its answer needs it
     size_t logins;   // credentials of registries.yaml that this pull has tried
     uint64_t number;
     int64_t began_us;
     pull_source_t source;
     uint64_t source_mark;
     image_check_t check;
+    unloaded_stop_t stop;
     uint64_t download; // the gRPC call of a pull, while it runs
     bool counts;       // towards the limit of its class
     bool is_abandoned; // a pull that its pod no longer needs
@@ -121,6 +123,7 @@ static void call_done(cri_call_t **call_p) {
     cri_call_t *call = *call_p;
     if (call->caller) caller_drop(&call->caller);
     blob_unref(&call->request);
+    free(call->stop.id);
     image_check_done(&call->check);
     free(call->namespace_name);
     free(call);
@@ -388,9 +391,81 @@ static void on_started(void *arg, const grpc_result_t *result) {
     on_answer(call, result);
 }
 
+// ---- containers that CRI has not loaded (unloaded.h) --------------------------------------------
+static bool concerns_unloaded(const cri_call_t *call) {
+    const ProtobufCMessageDescriptor *type = call->route->request;
+    return type == &cri__list_containers_request__descriptor ||
+           type == &cri__container_status_request__descriptor ||
+           type == &cri__stop_container_request__descriptor || is_removal(call->route);
+}
+
+// Such a container is unknown to CRI, which answers "not found" or reports success.
+static void on_container_answer(void *arg, const grpc_result_t *result) {
+    cri_call_t *call = arg;
+    unloaded_t *u = &((runtime_t *)actor_state(call->me))->unloaded;
+    const ProtobufCMessageDescriptor *type = call->route->request;
+    const bool has_failed = result->err && result->err != ERR_NOT_FOUND;
+    if (!has_failed && !u->is_searched) return send_call(call); // its events have changed meanwhile
+    void *request;
+    if (!map_len(&u->containers) || has_failed ||
+        msg_unpack(actor_arena(call->me), type, blob_bytes(call->request), &request, NULL))
+        return on_answer(call, result);
+    grpc_result_t amended = *result;
+    if (type == &cri__list_containers_request__descriptor) {
+        amended.body =
+            unloaded_add_to_list(u, ((Cri__ListContainersRequest *)request)->filter, result->body);
+    } else if (type == &cri__container_status_request__descriptor) {
+        const bytes_t status =
+            unloaded_status(u, ((Cri__ContainerStatusRequest *)request)->container_id);
+        if (status.len) amended = (grpc_result_t){.message = "", .body = status};
+    } else if (type == &cri__remove_container_request__descriptor) {
+        unloaded_remove(u, ((Cri__RemoveContainerRequest *)request)->container_id);
+    } else if (type == &cri__remove_pod_sandbox_request__descriptor) {
+        unloaded_remove(u, ((Cri__RemovePodSandboxRequest *)request)->pod_sandbox_id);
+    } else if (map_get(&u->containers, ((Cri__StopContainerRequest *)request)->container_id)) {
+        const Cri__StopContainerRequest *stop = request;
+        call->stop = (unloaded_stop_t){.unloaded = u,
+                                       .id = str_dup(stop->container_id),
+                                       .grace_ms = number_duration_ms(stop->timeout),
+                                       .done = on_answer,
+                                       .arg = call};
+        return unloaded_stop(&call->stop);
+    }
+    on_answer(call, &amended);
+}
+
+// A creation waits, too: the search would take its container for one that is not loaded.
+static bool hold_for_search(cri_call_t *call) {
+    runtime_t *self = actor_state(call->me);
+    const bool creates = call->route->request == &cri__create_container_request__descriptor;
+    if (self->unloaded.is_searched || (!creates && !concerns_unloaded(call))) return false;
+    vec_push(&self->held, call);
+    unloaded_search(&self->unloaded);
+    return true;
+}
+
+void cri_calls_on_searched(void *me, const grpc_result_t *result) {
+    runtime_t *self = actor_state(me);
+    auto held = self->held;
+    self->held = (typeof(held)){};
+    const size_t found = result->err ? 0 : map_len(&self->unloaded.containers);
+    if (found)
+        log_warn(actor_address(me),
+                 "containerd has not loaded %zu containers; it needs free disk space and a restart",
+                 found);
+    cri_daemon_reload(me);
+    for (size_t i = 0; i < held.len; i++)
+        if (result->err)
+            on_answer(held.at[i], result);
+        else
+            send_call(held.at[i]);
+    vec_done(&held);
+}
+
 static void send_call(cri_call_t *call) {
     actor_t *me = call->me;
     const runtime_t *self = actor_state(me);
+    if (hold_for_search(call)) return;
     int64_t deadline_ms = caller_deadline_ms(call->caller);
     int64_t timeout_ms = deadline_ms ? deadline_ms - actor_now_ms(me) : CALL_TIMEOUT_MS;
     mind_outputs(me, call->route, blob_bytes(call->request));
@@ -407,12 +482,14 @@ static void send_call(cri_call_t *call) {
     const uint64_t sent =
         grpc_send(is_start ? self->starts.grpc : self->grpc, call->route->path, request,
                   timeout_ms < 1 || call->is_abandoned ? 1 : timeout_ms, NULL,
-                  is_pull    ? on_pulled
-                  : is_start ? on_started
-                             : on_answer,
+                  is_pull                   ? on_pulled
+                  : is_start                ? on_started
+                  : concerns_unloaded(call) ? on_container_answer
+                                            : on_answer,
                   call);
     if (is_pull) call->download = sent;
-    if (!is_pull && !is_start && !is_image_of_pod(call)) blob_unref(&call->request);
+    if (!is_pull && !is_start && !concerns_unloaded(call) && !is_image_of_pod(call))
+        blob_unref(&call->request);
 }
 
 static void on_pull_ready(void *call, const grpc_result_t *result) {
@@ -548,6 +625,7 @@ void cri_calls_done(actor_t *me) {
         call_done(&call);
     }
     imap_done(&self->calls);
+    vec_done(&self->held);
     for (int class = 0; class < CALL_CLASSES; class++) {
         for (size_t i = 0; i < self->queue[class].waiting.len; i++) {
             cri_call_t *call = self->queue[class].waiting.at[i].call;

@@ -11,7 +11,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { START_DELAY_MAX_MS = 5000, EXPIRY_AGAIN_MS = 60 * 1000, RELOAD_DELAY_MAX_MS = 600 * 1000 };
+enum { START_DELAY_MAX_MS = 5000, EXPIRY_AGAIN_MS = 60 * 1000 };
+enum { RELOAD_CHECK_MS = 2000, RELOAD_DELAY_MAX_MS = 600 * 1000 };
 static const backoff_t start_backoff = {.first_ms = START_DELAY_FIRST_MS,
                                         .max_ms = START_DELAY_MAX_MS};
 
@@ -24,16 +25,19 @@ void cri_daemon_restart(actor_t *me, const char *reason) {
 }
 
 // A restart may not help, so each further one waits twice as long.
-void cri_daemon_on_reload(actor_t *me, const message_t *msg, const void *body) {
+void cri_daemon_reload(actor_t *me) {
     static const backoff_t backoff = {.first_ms = START_DELAY_MAX_MS,
                                       .max_ms = RELOAD_DELAY_MAX_MS};
     runtime_t *self = actor_state(me);
     const int64_t ran_ms = actor_now_ms(me) - self->started_ms;
-    if (self->is_restarting || self->pidfd < 0 || ran_ms < self->reload_delay_ms ||
+    if (self->pidfd < 0 || !self->unloaded.is_searched || !map_len(&self->unloaded.containers))
+        return;
+    actor_timer(me, TAG_RELOAD, RELOAD_CHECK_MS);
+    if (self->is_restarting || ran_ms < RELOAD_CHECK_MS + self->reload_delay_ms ||
         disk_check_room(self->args->data_dir, NULL))
         return;
     self->reload_delay_ms = backoff_next_ms(backoff, self->reload_delay_ms);
-    cri_daemon_restart(me, "containerd has not loaded a running container");
+    cri_daemon_restart(me, "containerd has not loaded all containers");
 }
 
 err_t cri_daemon_apply_pulls(actor_t *me, pull_settings_t *ret_pulls, why_t *why) {

@@ -113,6 +113,8 @@ static void on_event(void *arg, bytes_t packed) {
         if (!streq(exit->id, exit->container_id)) return;
         shim_groups_remove(&((runtime_t *)actor_state(me))->shim_groups, exit->container_id);
         outputs_widen(&((runtime_t *)actor_state(me))->outputs, exit->container_id);
+        unloaded_on_exit(&((runtime_t *)actor_state(me))->unloaded, exit->container_id,
+                         exit->exit_status);
         tell_change(me, NODE__CONTAINER_CHANGE__WHAT__EXITED, exit->container_id,
                     exit->exit_status);
     } else if (streq(topic, "/tasks/delete") &&
@@ -155,6 +157,7 @@ void cri_events_subscribe(actor_t *me) {
                                             .filters = filters};
     (void)grpc_open(self->grpc, "/containerd.services.events.v1.Events/Subscribe", &request.base, 0,
                     on_event, on_events_end, me);
+    unloaded_reset(&self->unloaded);
     shim_sweep_schedule(&self->shims);
 }
 

@@ -159,6 +159,7 @@ void cri_health_on_connection(void *arg, bool connected) {
     actor_t *me = arg;
     runtime_t *self = actor_state(me);
     if (!connected) {
+        unloaded_reset(&self->unloaded);
         cri_report_state(me, false, false, "container runtime is down");
         return;
     }

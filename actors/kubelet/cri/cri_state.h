@@ -9,6 +9,7 @@
 // cri_starts.c    starts of containers, across restarts
 // cri_probes.c    probes by HTTP, TCP and gRPC
 #pragma once
+#include "actors/kubelet/cri/unloaded.h"
 #include "actors/kubelet/images/image_gate.h"
 #include "actors/kubelet/images/pull_source.h"
 #include "actors/kubelet/plugins/address_leases.h"
@@ -49,6 +50,7 @@ enum {
     TAG_EXPIRY,
     TAG_GATE,
     TAG_STARTS,
+    TAG_RELOAD,
     TAG_PROBE = 1 << 16,
     TAG_CALL = 1ll << 40 // + the call's number
 };
@@ -73,6 +75,7 @@ typedef struct {
     int timeouts;       // calls for its state, in a row
     grpc_t *grpc;
     cri_starts_t starts;
+    unloaded_t unloaded;
     registry_t *registry;
     master_images_t master_images;
     pull_sources_t sources;
@@ -90,6 +93,7 @@ typedef struct {
     shares_t call_shares, probe_shares; // by namespace
     imap_t calls;                       // cri_call_t by number: under way
     uint64_t call_next;
+    VEC(struct cri_call *) held; // those of `calls` that wait for the search of `unloaded`
     imap_t probes; // probing_t by fd
     uint64_t probe_next;
     outputs_t outputs;
@@ -115,6 +119,7 @@ void cri_calls_on_abandon(actor_t *me, const message_t *msg, const void *body);
 // Stops counting a slow call towards the limit of its class.
 void cri_calls_on_timer(actor_t *me, uint64_t number);
 void cri_calls_on_layers_checked(actor_t *me, const char *error);
+void cri_calls_on_searched(void *me, const grpc_result_t *result); // see unloaded.h
 void cri_calls_begin_next(actor_t *me, call_class_t class);
 
 void cri_events_subscribe(actor_t *me);
@@ -133,8 +138,8 @@ void cri_health_repair_leases(actor_t *me);
 void cri_daemon_start(actor_t *me);
 // Ends containerd; its exit starts it again. `reason` goes to the log.
 void cri_daemon_restart(actor_t *me, const char *reason);
-// Restarts containerd if it can write, so that it loads its containers again. Pods repeat this.
-void cri_daemon_on_reload(actor_t *me, const message_t *msg, const void *body);
+// While CRI lacks containers, restarts containerd as soon as it can write. TAG_RELOAD repeats it.
+void cri_daemon_reload(actor_t *me);
 void cri_daemon_on_exit(actor_t *me);
 // Deletes damaged state when it has been kept long enough.
 void cri_daemon_expire_damaged(actor_t *me);

@@ -193,6 +193,8 @@ static void on_timer(actor_t *me, uint64_t tag) {
         cri_daemon_expire_damaged(me);
     else if (tag == TAG_START)
         cri_daemon_start(me);
+    else if (tag == TAG_RELOAD)
+        cri_daemon_reload(me);
     else if (tag == TAG_EVENTS)
         cri_health_resubscribe(me);
     else if (tag == TAG_TELL)
@@ -271,6 +273,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->grpc = grpc_new(socket, &loop, 0);
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
     cri_starts_init(me, socket, loop);
+    self->unloaded = (unloaded_t){.me = me,
+                                  .grpc = self->grpc,
+                                  .root = is_empty(self->args->socket)
+                                              ? str_printf("%s/containerd", self->args->data_dir)
+                                              : str_dup("/var/lib/containerd"),
+                                  .on_searched = cri_calls_on_searched};
     image_gate_init(&self->gate, me, self->grpc, self->args->data_dir, TAG_GATE);
     if (!is_empty(self->args->socket)) return ERR_OK;
     shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);
@@ -287,6 +295,7 @@ static void stop(actor_t *me) {
     runtime_t *self = actor_state(me);
     grpc_destroy(&self->grpc);
     cri_starts_done(me);
+    unloaded_done(&self->unloaded);
     image_gate_done(&self->gate);
     shim_sweep_done(&self->shims);
     shim_groups_done(&self->shim_groups);
@@ -356,7 +365,6 @@ static const handler_t handlers[] = {
     {&node__set_pod_network__descriptor, on_set_pod_network, FROM, false},
     {&node__find_in_folder__descriptor, on_find_in_folder, FROM, false},
     {&node__abandon_pulls__descriptor, cri_calls_on_abandon, FROM, false},
-    {&node__reload_containers__descriptor, cri_daemon_on_reload, FROM, false},
     {&node__read_image__descriptor, on_read_image, FROM, false},
     {&node__image_part__descriptor, on_image_part, NULL, false},
     {&node__probe__descriptor, cri_probes_on_request, FROM, false},

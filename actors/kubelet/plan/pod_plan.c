@@ -30,7 +30,7 @@ static bool is_start_interrupted(const pod_container_t *c) {
     if (c->state != CONTAINER_EXITED || c->started_ms) return false;
     // A new containerd kills a task that waits for its start. Other exit codes are a program's own.
     if (!streq(or_empty(c->reason), "StartError"))
-        return c->exit_code == POD_EXIT_KILLED || streq(or_empty(c->reason), "Unknown");
+        return c->exit_code == POD_EXIT_KILLED || streq(or_empty(c->reason), POD_REASON_LOST);
     const char *message = or_empty(c->message);
     // The second is what a start says that finds the remains of another; the third comes of a shim
     // that was being started when its caller went. Told to us, it is an end like others.

@@ -28,6 +28,10 @@ enum {
 // The end of a container whose result is not known has this reason, and POD_EXIT_KILLED.
 #define POD_REASON_UNKNOWN "ContainerStatusUnknown"
 #define POD_START_INTERRUPTED "The start of the container was interrupted, and it may have run"
+// containerd's reason for a container whose task has gone without an exit code.
+#define POD_REASON_LOST "Unknown"
+// runtime/NODE adds this label to a container that CRI has not loaded (unloaded.h).
+#define POD_LABEL_UNLOADED "troupe.io/unloaded"
 
 typedef enum {
     CONTAINER_CREATED,

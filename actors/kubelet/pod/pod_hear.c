@@ -90,6 +90,13 @@ static void seek_end(actor_t *me, size_t at) {
     more->end_look_ms = backoff_next_ms(relist_backoff, more->end_look_ms);
 }
 
+void pod_expect_end(actor_t *me, const char *id) {
+    pod_t *self = actor_state(me);
+    size_t at = pod_container_at(self, id);
+    if (at != SIZE_MAX) self->containers_more.at[at].end_look_ms = POD_END_LOOK_MS;
+    pod_ask_container(me, id);
+}
+
 void pod_seek_ends(actor_t *me) {
     pod_t *self = actor_state(me);
     for (size_t i = 0; i < self->containers.len; i++)
@@ -106,6 +113,17 @@ static container_user_t *user_new(const Cri__LinuxContainerUser *from) {
     return user;
 }
 
+// containerd loses the exit code of a task that it has deleted before it could store the end.
+static void restore_exit_code(pod_t *self, pod_container_t *c) {
+    const Core__ContainerStatus *stored = pod_status_told(self, c->name, c->id);
+    const Core__ContainerStateTerminated *end =
+        stored && stored->state ? stored->state->terminated : NULL;
+    if (!end || !streq(or_empty(c->reason), POD_REASON_LOST)) return;
+    c->exit_code = end->exitcode;
+    c->finished_ms = time_wall_ms(end->finishedat);
+    pod_set_text(&c->reason, end->reason);
+}
+
 static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerStatusResponse *body) {
     pod_t *self = actor_state(me);
     const Cri__ContainerStatus *s = body->status;
@@ -115,15 +133,21 @@ static void heard_container(actor_t *me, const op_t *op, const Cri__ContainerSta
     // Answers overtake each other: an older one takes no end back.
     if (c->state == CONTAINER_EXITED && s->state != CRI__CONTAINER_STATE__CONTAINER_EXITED) return;
     bool had_ended = c->state == CONTAINER_EXITED;
+    // Its exit may have come before this actor, and CRI shows that only later and without an event.
+    if (c->adopted && !c->created_ms && s->state == CRI__CONTAINER_STATE__CONTAINER_RUNNING)
+        pod_remains_check_task(me, c->id);
     c->state = state_of(s->state);
     if (c->adopted && c->state == CONTAINER_CREATED) c->orphaned = true;
     if (CANARY(KUBELET_RESTARTS_ADOPTED) && c->adopted && c->state == CONTAINER_RUNNING)
         c->state = CONTAINER_UNKNOWN;
     c->created_ms = ms_of(s->created_at);
     c->started_ms = ms_of(s->started_at);
-    c->finished_ms = ms_of(s->finished_at);
-    c->exit_code = s->exit_code;
-    if (!is_empty(s->reason)) pod_set_text(&c->reason, s->reason);
+    if (!c->finished_ms || !streq(or_empty(s->reason), POD_REASON_LOST)) {
+        c->finished_ms = ms_of(s->finished_at);
+        c->exit_code = s->exit_code;
+        if (!is_empty(s->reason)) pod_set_text(&c->reason, s->reason);
+        restore_exit_code(self, c);
+    }
     if (!is_empty(s->message)) pod_set_text(&c->message, s->message);
     if (s->image) pod_set_text(&c->image, s->image->image);
     pod_set_text(&c->image_ref, s->image_ref);
@@ -154,6 +178,20 @@ static void container_gone(actor_t *me, const char *id) {
         pod_drop_container(self, at, true, actor_wall_ms(me));
 }
 
+static void report_unloaded(actor_t *me, size_t at, const Cri__Container *seen) {
+    container_more_t *more = &((pod_t *)actor_state(me))->containers_more.at[at];
+    const bool was_unloaded = more->is_unloaded;
+    more->is_unloaded = false;
+    for (size_t i = 0; i < seen->n_labels; i++)
+        more->is_unloaded |= streq(seen->labels[i]->key, POD_LABEL_UNLOADED);
+    if (more->is_unloaded && !was_unloaded && state_of(seen->state) == CONTAINER_RUNNING)
+        pod_event(me, seen->metadata->name, "Warning", "ContainerNotListed",
+                  "containerd runs container %s but has not loaded it, as after a start on a full "
+                  "disk. The container keeps running. containerd needs free disk space and a "
+                  "restart",
+                  seen->metadata->name);
+}
+
 static void heard_containers(actor_t *me, const op_t *op, const Cri__ListContainersResponse *body) {
     pod_t *self = actor_state(me);
     for (size_t i = 0; i < body->n_containers; i++) {
@@ -172,6 +210,7 @@ static void heard_containers(actor_t *me, const op_t *op, const Cri__ListContain
         bool is_known = !is_new && c->created_ms && c->state == state_of(seen->state);
         size_t at = pod_container_at(self, seen->id);
         self->containers_more.at[at].is_unlisted = false;
+        report_unloaded(me, at, seen);
         bool end_is_due =
             c->state != CONTAINER_EXITED && self->containers_more.at[at].end_look_ms > 0;
         if (is_known && !end_is_due) continue;
@@ -459,15 +498,6 @@ static void heard_message(actor_t *me, const op_t *op, const Node__HostReadReply
 }
 
 // ---- stopping ---------------------------------------------------------------------------------
-// containerd may answer before the status shows the exit. If the exit came while the agent was
-// down, no event follows.
-static void confirm_stop(actor_t *me, const char *id) {
-    pod_t *self = actor_state(me);
-    size_t at = pod_container_at(self, id);
-    if (at != SIZE_MAX) self->containers_more.at[at].end_look_ms = POD_END_LOOK_MS;
-    pod_ask_container(me, id);
-}
-
 static void heard_removed_sandbox(actor_t *me, const char *id) {
     pod_t *self = actor_state(me);
     for (size_t i = self->containers.len; i-- > 0;)
@@ -598,7 +628,7 @@ void pod_heard(actor_t *me, const op_t *op, const void *body) {
     case OP_DRAIN: pod_stop_drained(me, op->id, op->grace_s); break;
     case OP_PRE_STOP: pre_stop_ended(me, op, !pod_hook_succeeded(body)); break;
     case OP_POST_START: post_start_ended(me, op, !pod_hook_succeeded(body)); break;
-    case OP_STOP: confirm_stop(me, op->id); break;
+    case OP_STOP: pod_expect_end(me, op->id); break;
     case OP_REMOVE: {
         size_t at = pod_container_at(self, op->id);
         if (at != SIZE_MAX) pod_drop_container(self, at, false, actor_wall_ms(me));

@@ -5,23 +5,19 @@
 // runtime reports as ended. That kills the processes in it.
 //
 //     UNCHECKED ──► CHECKING ──────────────────► NONE
-//         ▲            ├── has processes ──► FOUND ──┘
-//         └────────────┘ its task runs
+//                      └── has processes ──► FOUND ──┘
 //
 // During CHECKING the pod performs and reports nothing. That takes one message if the runtime has
 // removed the cgroup, as it usually has. During FOUND the container counts as one that is being
 // stopped, and the rest of the pod goes on.
 //
-// Absence from CRI's list proves nothing: containerd leaves out each container whose status it
-// could not write when it started. Such a container is killed only if containerd has no running
-// task for it, or if it is being stopped (pod_remains_on_task). Otherwise it is checked again.
-//
-// The list may also lack a container that this actor has never seen. So the pod's cgroup is
-// searched once for each actor, and after a sandbox has gone. The pod waits while it has one.
+// The same holds for a container that the runtime no longer lists: containerd has no record of it
+// (unloaded.h). This actor may never have seen such a container. So the pod's cgroup is searched
+// once for each actor, and after a sandbox has gone. The pod waits while it has one.
 #include "actors/kubelet/pod/pod_state.h"
 #include "cri/containerd_tasks.pb-c.h"
 
-enum { KEPT_AGAIN_MS = 2000 };
+enum { SEARCH_AGAIN_MS = 2000 };
 
 static op_t *new_op(pod_t *self, op_kind_t kind, const char *id, bool of_search) {
     op_t *op = pod_op(self, kind, id, NULL);
@@ -56,66 +52,37 @@ void pod_remains_check(actor_t *me, size_t at) {
     pod_remains_t *remains = &self->containers_more.at[at].remains;
     if (*remains != POD_REMAINS_UNCHECKED) return;
     *remains = self->args->kubelet->simulated ? POD_REMAINS_NONE : POD_REMAINS_CHECKING;
-    if (*remains == POD_REMAINS_CHECKING)
-        (c->state == CONTAINER_EXITED ? ask_removal : ask_task)(me, c->id, false);
+    if (*remains == POD_REMAINS_CHECKING) ask_removal(me, c->id, false);
 }
 
-// ---- containers that CRI does not list ----------------------------------------------------------
+void pod_remains_check_task(actor_t *me, const char *id) {
+    const pod_t *self = actor_state(me);
+    if (!self->args->kubelet->simulated) ask_task(me, id, false);
+}
+
+// ---- containers that the runtime does not list --------------------------------------------------
 static bool is_known(const pod_t *self, const char *id) {
     return pod_container_at(self, id) != SIZE_MAX || pod_sandbox_at(self, id) != SIZE_MAX;
 }
 
-static bool is_stopping(const pod_t *self, const pod_container_t *c) {
-    return self->leaving || self->gone || self->final_ || self->is_halted ||
-           (c && (c->stopping || c->state == CONTAINER_EXITED));
-}
-
-// The first finding may be a start that is still in progress, so only later ones are reported.
-static void report_kept(actor_t *me, const char *id) {
-    pod_t *self = actor_state(me);
-    const int64_t now_ms = actor_now_ms(me);
-    if (!self->kept_ms || now_ms - self->kept_ms > 2 * KEPT_AGAIN_MS) self->kept_since_ms = now_ms;
-    const bool is_first = self->kept_ms - self->kept_since_ms < KEPT_AGAIN_MS / 2;
-    self->kept_ms = now_ms;
-    if (now_ms - self->kept_since_ms < KEPT_AGAIN_MS / 2) return;
-    const Node__ReloadContainers reload = {.base.descriptor = &node__reload_containers__descriptor};
-    actor_tell(me, self->runtime, &reload.base);
-    if (is_first)
-        pod_event(me, NULL, "Warning", "ContainerNotListed",
-                  "containerd runs container %.12s but does not list it, as after a start on a "
-                  "full disk. The container keeps running. containerd needs free disk space and "
-                  "a restart",
-                  id);
-}
-
 static void search_again_later(actor_t *me) {
     const op_t *pause = new_op(actor_state(me), OP_SEARCH_PAUSE, NULL, true);
-    actor_timer(me, POD_TAG_OP + pause->number, KEPT_AGAIN_MS);
+    actor_timer(me, POD_TAG_OP + pause->number, SEARCH_AGAIN_MS);
 }
 
+// A task that runs without being listed is a sandbox that an earlier actor is still starting.
 void pod_remains_on_task(actor_t *me, const op_t *op, const void *body, err_t err) {
-    pod_t *self = actor_state(me);
-    const size_t at = pod_container_at(self, op->id);
-    if (op->of_search ? is_known(self, op->id) : at == SIZE_MAX) return;
-    pod_container_t *c = op->of_search ? NULL : &self->containers.at[at];
+    const pod_t *self = actor_state(me);
     const Containerd__Process *task = err ? NULL : ((const Containerd__GetResponse *)body)->process;
-    const bool has_exited = task && task->status == CONTAINERD__STATUS__STOPPED;
-    const bool has_begun = task && task->status != CONTAINERD__STATUS__CREATED;
-    if (c && has_begun && c->state == CONTAINER_CREATED) {
-        c->state = CONTAINER_RUNNING;
-        c->started_ms = actor_wall_ms(me);
-    }
-    if (c && has_exited && c->state != CONTAINER_EXITED) {
-        c->state = CONTAINER_EXITED;
-        c->exit_code = (int)task->exit_status;
-        c->finished_ms = actor_wall_ms(me);
-    }
-    if (err == ERR_NOT_FOUND || has_exited || (task && !has_begun) || is_stopping(self, c))
-        return ask_removal(me, op->id, op->of_search);
-    if (task) report_kept(me, op->id);
-    if (!c) return search_again_later(me);
-    self->containers_more.at[at].remains = POD_REMAINS_UNCHECKED;
-    actor_timer(me, POD_TAG_LOOK, KEPT_AGAIN_MS);
+    const bool has_exited =
+        err == ERR_NOT_FOUND || (task && task->status == CONTAINERD__STATUS__STOPPED);
+    if (!op->of_search && has_exited) pod_expect_end(me, op->id);
+    if (!op->of_search || is_known(self, op->id)) return;
+    if (has_exited || (task && task->status == CONTAINERD__STATUS__CREATED) || self->leaving ||
+        self->gone || self->final_ || self->is_halted)
+        ask_removal(me, op->id, true);
+    else
+        search_again_later(me);
 }
 
 void pod_remains_on_cgroups(actor_t *me, const Node__HostListCgroupsReply *list) {

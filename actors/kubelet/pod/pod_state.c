@@ -298,15 +298,37 @@ static bool lacks_attempt(const pod_t *self, size_t member, uint32_t attempt) {
     return true;
 }
 
-static void keep_stored_end(pod_t *self, size_t member, int64_t now_ms) {
+// Returns whether an earlier actor may have removed containers for a restart of all of them. The
+// container that causes it is removed last, and the sandbox stays. The stored status may be older.
+static bool may_have_restarted_all(const pod_t *self, const pod_view_t *view) {
+    const Core__PodStatus *stored = self->pod->status;
+    for (size_t i = 0; i < stored->n_conditions; i++)
+        if (streq(or_empty(stored->conditions[i]->type), POD_ALL_RESTARTING) &&
+            streq(or_empty(stored->conditions[i]->status), "True"))
+            return true;
+    for (size_t i = 0; i < view->members_len && view->sandboxes_len; i++) {
+        const Core__Container *spec = view->members[i].spec;
+        const Core__ContainerStatus *known = status_of(self->pod, spec->name);
+        const char *id = known ? strrchr(or_empty(known->containerid), '/') : NULL;
+        if (!id || !restart_all_has_rule(spec) || pod_container_at(self, id + 1) != SIZE_MAX)
+            continue;
+        const Core__ContainerStateTerminated *end = known->state ? known->state->terminated : NULL;
+        if (!end ||
+            pod_restarts(view, &view->members[i],
+                         &(pod_container_t){.id = id + 1, .exit_code = end->exitcode}))
+            return true;
+    }
+    return pod_restarts_all(view);
+}
+
+static void keep_stored_end(pod_t *self, size_t member, const pod_view_t *view) {
     const member_more_t *more = &self->more.at[member];
     pod_container_t stored;
     if (!stored_container(self, member, &stored) || !lacks_attempt(self, member, stored.attempt) ||
         (more->end && more->end->attempt >= stored.attempt))
         return;
-    keep_end(self, &stored, true, now_ms);
-    // An earlier actor may have removed it for a restart of all containers.
-    more->end->has_vanished = !restart_all_is_possible(self->pod->spec);
+    keep_end(self, &stored, true, view->now_ms);
+    more->end->has_vanished = !may_have_restarted_all(self, view);
 }
 
 static void recall_end(pod_t *self, size_t member, const pod_view_t *view) {
@@ -331,12 +353,11 @@ static void recall_end(pod_t *self, size_t member, const pod_view_t *view) {
 }
 
 void pod_recall_runs(pod_t *self, actor_t *me) {
-    const pod_view_t view = pod_view_of(self, me); // only its spec is read
-    for (size_t i = 0; i < view.members_len; i++) {
-        if (self->members.at[i].busy) continue;
-        keep_stored_end(self, i, view.now_ms);
-        recall_end(self, i, &view);
-    }
+    const pod_view_t view = pod_view_of(self, me);
+    for (size_t i = 0; i < view.members_len; i++)
+        if (!self->members.at[i].busy) keep_stored_end(self, i, &view);
+    for (size_t i = 0; i < view.members_len; i++) // this moves the containers of `view`
+        if (!self->members.at[i].busy) recall_end(self, i, &view);
     self->has_recalled = true;
 }
 

@@ -1,5 +1,5 @@
-// pod_state - what a pod actor keeps: the wish, the view, and the questions that are under way.
-// Inside of pod_actor only.
+// pod_state - declares the state of a pod actor: the spec, the view, and the open requests.
+// Only the files of the pod actor include it.
 #pragma once
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/plan/pod_status.h"
@@ -25,10 +25,10 @@ enum {
     POD_TAG_PROBE = 1 << 8, // timer: + member * 4 + probe
     POD_TAG_OP = 1 << 20,   // asks: + number
     POD_CALL_TIMEOUT_MS = 30 * 1000,
-    POD_HEARD_TIMEOUT_MS = 5 * 1000,   // of what the kubelet is told
+    POD_HEARD_TIMEOUT_MS = 5 * 1000,   // The kubelet confirms a message within this time.
     POD_START_TIMEOUT_MS = 120 * 1000, // queues included
     POD_PULL_TIMEOUT_MS = 30 * 60 * 1000,
-    POD_HOOK_TIMEOUT_MS = 24 * 3600 * 1000,  // of a postStart hook; Kubernetes sets no limit
+    POD_HOOK_TIMEOUT_MS = 24 * 3600 * 1000,  // Limits a postStart hook; Kubernetes has no limit.
     POD_GROUP_TIMEOUT_MS = 24 * 3600 * 1000, // a volume may have many millions of files
     POD_STOP_SLACK_MS = 120 * 1000,          // beside the grace period; queues included
     POD_DRAIN_TIMEOUT_MS = 2500,             // the API server gives up after two seconds
@@ -49,9 +49,9 @@ enum {
     POD_PULL_DELAY_MAX_MS = 300 * 1000,
     POD_MESSAGE_MAX_BYTES = 4096,
     POD_NODE_FILE_MAX_BYTES = 64 << 10,
-    POD_LOG_TAIL_BYTES = 2048, // of plain text
+    POD_LOG_TAIL_BYTES = 2048, // Counts the log's plain text.
     POD_LOG_TAIL_LINES = 80,
-    POD_LOG_READ_BYTES = 40 << 10, // of the log file; two parts of a long line fit in
+    POD_LOG_READ_BYTES = 40 << 10, // Two parts of a long line in the file fit in.
 };
 
 #define NODE_HOSTS  "/etc/hosts"
@@ -92,8 +92,8 @@ typedef enum {
     OP_LOGS, // deletes the files of a removed container
     OP_REMAINS,
     OP_REMAINS_PAUSE, // a timer
-    OP_TASK,          // of a container that CRI does not list
-    OP_SEARCH,        // for such containers, in the pod's cgroup
+    OP_TASK,          // Asks containerd for the state of a container's task.
+    OP_SEARCH,        // Searches the pod's cgroup for containers that are not listed.
     OP_SEARCH_PAUSE,  // a timer
     OP_VOLUMES,
     OP_TRACES,
@@ -123,7 +123,7 @@ typedef struct {
     int64_t began_ms;  // monotonic
     size_t steps_done; // OP_PREPARE: when it is answered; 0: all
     int probe;         // OP_PROBE: probe_kind_t
-    size_t object;     // OP_OBJECT: index in pod_t.objects; OP_ENV_FILE: of the variable
+    size_t object;     // Indexes pod_t.objects for OP_OBJECT, and the variables for OP_ENV_FILE.
     bool of_look;      // part of a look: counted there
     bool may_use_copy; // OP_STAND_IN: no registry has answered
     bool has_stand_in; // OP_FALLBACK
@@ -135,7 +135,7 @@ typedef enum { PROBE_STARTUP, PROBE_LIVENESS, PROBE_READINESS, PROBE_KINDS } pro
 enum { PROBE_SUCCESSFUL, PROBE_FAILED, PROBE_UNKNOWN, PROBE_RESULTS };
 typedef struct {
     int successes, failures; // in a row
-    int tries;               // of the current probe, that the runtime failed to make
+    int tries;               // Counts how often the runtime failed to run the current probe.
     bool armed, asked;
     bool has_hung;      // the last try got no answer, although the runtime answered afterwards
     char *container;    // which these are about; owned
@@ -168,11 +168,11 @@ typedef struct {
     bool backoff_told;
     member_end_t *end; // owned; NULL: none yet
     probe_state_t probes[PROBE_KINDS];
-    uint32_t probe_results[PROBE_KINDS][PROBE_RESULTS]; // of all its containers
+    uint32_t probe_results[PROBE_KINDS][PROBE_RESULTS]; // Counts over all its containers.
     bool post_start_done;
     char **file_values; // while it is created: by the index of its variables; all owned
     size_t file_values_len;
-    Core__Container *volume_spec; // of an image volume: name, image and pull policy; owned
+    Core__Container *volume_spec; // Holds an image volume's name, image and pull policy; owned.
     bool lacks_layers;            // the runtime could not unpack its image: it is pulled again
     bool has_new_image; // the fields about its image and its back-offs are still of the old one
 } member_more_t;
@@ -189,7 +189,8 @@ typedef enum {
 typedef struct {
     uint64_t since;
     bool message_read, noticed_end;
-    bool is_unlisted; // CRI's last answer did not have it
+    bool is_unlisted; // the runtime's last answer did not have it
+    bool is_unloaded; // it has POD_LABEL_UNLOADED
     pod_remains_t remains;
     int64_t end_look_ms;    // its end was told: looked for this much later, until it shows; 0: none
     int64_t drain_until_ms; // monotonic; its drain is asked for again until then; 0: it is not
@@ -210,7 +211,7 @@ static inline bool object_is_in_files(const object_t *o) {
 // A volume whose files are made from objects, as last written.
 typedef struct {
     char *path;
-    uint64_t hash; // of its files
+    uint64_t hash; // Covers all its files.
 } pod_files_t;
 
 // The change of a size that is under way: one at a time.
@@ -219,7 +220,7 @@ typedef struct {
     container_size_t size;      // that the container gets
     cgroup_limits_t limits;     // that the pod's cgroup gets
     int64_t retry_ms, delay_ms; // after a failure
-    char *error;                // of the last change; NULL: it worked
+    char *error;                // Says why the last change failed; NULL if it worked.
 } pod_resizing_t;
 
 // The volumes of drivers.
@@ -263,10 +264,9 @@ typedef struct {
     size_t objects_asked, object_next; // open requests; where the next ones begin
     size_t objects_bytes;              // ConfigMaps and Secrets only
     int64_t fetch_pause_ms;
-    int64_t refresh_until_ms; // of pod_refresh_objects; 0: no new container waits
+    int64_t refresh_until_ms; // New containers wait for pod_refresh_objects until then, if not 0.
     bool is_searched;         // its cgroup, for containers that the runtime does not list
     bool has_reported_remains, has_recalled;
-    int64_t kept_since_ms, kept_ms; // monotonic; first and last finding of such a running one
     size_t steps_done;        // while a large pod is prepared by several messages
     VEC(pod_files_t) files;
     char *resolv_conf, *hosts; // the node's files; NULL: not read
@@ -351,6 +351,8 @@ void pod_perform(actor_t *me, const pod_action_t *action);
 void pod_stop_drained(actor_t *me, const char *id, int64_t grace_s); // pre-stop hook, then TERM
 void pod_drain_again(actor_t *me);                                   // those whose asking failed
 void pod_seek_ends(actor_t *me);                                     // told, and not shown yet
+// Asks for the container's status until it shows the end. CRI stores that some time after the exit.
+void pod_expect_end(actor_t *me, const char *id);
 void pod_stop_now(actor_t *me, const char *id, int64_t grace_s);
 void pod_create_next(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
 void pod_create_now(actor_t *me, size_t member, uint32_t attempt, const char *sandbox_id);
@@ -410,7 +412,7 @@ void pod_files_not_written(actor_t *me);
 void pod_files_done(pod_t *self);
 
 // ---- sizes (pod_resize.c) -----------------------------------------------------------------------
-// What its annotations say of a container: of which definition it is, and how large.
+// Reads the hash of a container's definition, and its size, from its annotations.
 void pod_read_marks(const pod_t *self, pod_container_t *c, const Cri__ContainerStatus *status);
 // Why the node does not grant what the spec wants; "": it does.
 void pod_set_pending(pod_t *self, const char *reason, const char *message);
@@ -440,6 +442,7 @@ void pod_grants_refused(actor_t *me, const char *why); // for the sandbox
 
 // ---- processes that the runtime has lost (pod_remains.c) ----------------------------------------
 void pod_remains_check(actor_t *me, size_t at); // the runtime reports it as ended, or has lost it
+void pod_remains_check_task(actor_t *me, const char *id); // calls pod_expect_end if it has exited
 // Returns false while the pod may have processes that the runtime does not list.
 bool pod_remains_clear_unlisted(actor_t *me);
 // `body` is a GetResponse, or NULL with an error.
@@ -475,4 +478,4 @@ Node__Probe pod_http_probe(const pod_scene_t *scene, const Core__Container *c,
 // False: this kind of hook always fails. Else the op has one outcome; a sleep ends with a timer.
 bool pod_run_hook(actor_t *me, const op_t *op, const Core__Container *c,
                   const Core__LifecycleHandler *hook, int64_t timeout_ms);
-bool pod_hook_succeeded(const void *answer); // NULL: of a sleep
+bool pod_hook_succeeded(const void *answer); // `answer` is NULL after a sleep.

@@ -31,10 +31,15 @@ restart_action_t restart_action_of(const Core__PodSpec *spec, const Core__Contai
     return stays ? RESTART_NOTHING : RESTART_CONTAINER;
 }
 
+bool restart_all_has_rule(const Core__Container *c) {
+    for (size_t i = 0; i < c->n_restartpolicyrules; i++)
+        if (restarts_all(c->restartpolicyrules[i])) return true;
+    return false;
+}
+
 static bool any_restarts_all(Core__Container *const *at, size_t len) {
     for (size_t i = 0; i < len; i++)
-        for (size_t k = 0; k < at[i]->n_restartpolicyrules; k++)
-            if (restarts_all(at[i]->restartpolicyrules[k])) return true;
+        if (restart_all_has_rule(at[i])) return true;
     return false;
 }
 

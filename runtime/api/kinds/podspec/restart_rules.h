@@ -13,7 +13,8 @@ typedef enum { RESTART_NOTHING, RESTART_CONTAINER, RESTART_ALL_CONTAINERS } rest
 const char *restart_policy_of(const Core__PodSpec *spec, const Core__Container *c);
 restart_action_t restart_action_of(const Core__PodSpec *spec, const Core__Container *c,
                                    int exit_code);
-// Returns whether a container of the pod has a rule with the action RestartAllContainers.
+// Return whether the container, or one of the pod, has a rule with the action RestartAllContainers.
+bool restart_all_has_rule(const Core__Container *c);
 bool restart_all_is_possible(const Core__PodSpec *spec);
 
 // `path` is that of the container.

@@ -1207,6 +1207,29 @@ Test(kubelet, a_finished_init_container_of_a_pod_with_the_policy_never_does_not_
     }
 }
 
+Test(kubelet, a_rule_that_may_restart_all_containers_repeats_no_finished_one_that_is_lost)
+{
+    for (int loses_all = 0; loses_all < 2; loses_all++) {
+        bench_t b;
+        bench_open(&b, NULL);
+        rig_create(b.rig, "{kind: Pod, apiVersion: v1, metadata: {name: a}, spec: {nodeName: n1, "
+                          "restartPolicy: OnFailure, containers: [{name: c, image: busybox, "
+                          "command: ['true']}, {name: d, image: nginx, restartPolicy: OnFailure, "
+                          "restartPolicyRules: [{action: RestartAllContainers, exitCodes: "
+                          "{operator: In, values: [42]}}]}]}}");
+        wait_for(&b, "Pod", "a", STATUS "state.terminated.reason", "Completed");
+        rig_run(b.rig, 1000);
+        if (loses_all)
+            sim_kill(b.rig->sim, "kubelet/n1", "test"); // with its runtime
+        else
+            vanish(&b, STATUS "containerID", true);
+        rig_run(b.rig, 10000);
+        cr_expect_str_eq(field(&b, "Pod", "a", STATUS "restartCount"), "");
+        cr_expect_str_eq(rig_field(b.rig, STATUS "state.terminated.reason"), "Completed");
+        bench_close(&b);
+    }
+}
+
 Test(kubelet, a_running_container_gets_another_size)
 {
     bench_t b;

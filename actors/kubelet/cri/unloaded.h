@@ -1,0 +1,54 @@
+// unloaded - answers CRI's calls for the containers that containerd has and its CRI has not loaded.
+//
+// At its start containerd writes the status of each container again. If that fails, as on a full
+// disk, CRI leaves the container out until the next start, while its task goes on. So the rule is:
+// a container exists as long as containerd's database has it. Callers see it listed, with the
+// state of its task, and can stop and remove it. What is not listed then does not exist.
+//
+// These containers are searched once for each connection:
+//
+//     all ids of the database ──► ContainerStatus ── not found ──► its record ──► its task
+//
+// After that, the events of tasks keep their state current. An exited task stays until its
+// container is removed, so a new actor finds the exit code.
+#pragma once
+#include "cri/cri.pb-c.h"
+#include "runtime/actor/kit.h"
+#include "runtime/base/map.h"
+#include "runtime/net/grpc.h"
+
+typedef struct unloaded_container unloaded_container_t;
+
+typedef struct {
+    actor_t *me;
+    grpc_t *grpc;
+    const char *root;          // containerd's folder on the disk; owned
+    grpc_done_fn *on_searched; // gets `me`; after an error the next search goes on
+    map_t containers;          // by id; during a search also those that it has not examined
+    uint64_t call;             // of the search; 0: none runs
+    bool has_ids, is_searched;
+} unloaded_t;
+
+// A stop that is in progress.
+typedef struct {
+    unloaded_t *unloaded;
+    char *id; // the caller frees it
+    int64_t grace_ms;
+    grpc_done_fn *done;
+    void *arg;
+} unloaded_stop_t;
+
+void unloaded_search(unloaded_t *u); // does nothing while a search runs
+// Drops the result, because containerd or the stream of its events has changed.
+void unloaded_reset(unloaded_t *u);
+void unloaded_done(unloaded_t *u); // after grpc_destroy
+void unloaded_on_exit(unloaded_t *u, const char *id, uint32_t exit_code);
+
+// Returns the answer to ContainerStatus in the actor's arena. It is empty for other containers.
+bytes_t unloaded_status(const unloaded_t *u, const char *id);
+// Returns CRI's answer with the containers added that pass `filter`, which may be NULL.
+bytes_t unloaded_add_to_list(const unloaded_t *u, const Cri__ContainerFilter *filter, bytes_t list);
+// Sends the stop signal, and SIGKILL after the grace period. Calls `done` when the task has exited.
+void unloaded_stop(unloaded_stop_t *stop);
+// Deletes the container with this id, or those of the sandbox with this id.
+void unloaded_remove(unloaded_t *u, const char *id);
