@@ -110,7 +110,7 @@ typedef struct cri_call {
     pull_source_t source;
     uint64_t source_mark;
     image_check_t check;
-    unloaded_stop_t stop;
+    unloaded_call_t unloaded;
     uint64_t download; // the gRPC call of a pull, while it runs
     bool counts;       // towards the limit of its class
     bool is_abandoned; // a pull that its pod no longer needs
@@ -123,7 +123,7 @@ static void call_done(cri_call_t **call_p) {
     cri_call_t *call = *call_p;
     if (call->caller) caller_drop(&call->caller);
     blob_unref(&call->request);
-    free(call->stop.id);
+    free(call->unloaded.id);
     image_check_done(&call->check);
     free(call->namespace_name);
     free(call);
@@ -399,12 +399,20 @@ static bool concerns_unloaded(const cri_call_t *call) {
            type == &cri__stop_container_request__descriptor || is_removal(call->route);
 }
 
+static unloaded_call_t *pass_on(cri_call_t *call, const char *id) {
+    runtime_t *self = actor_state(call->me);
+    call->unloaded = (unloaded_call_t){
+        .unloaded = &self->unloaded, .id = str_dup(id), .done = on_answer, .arg = call};
+    return &call->unloaded;
+}
+
 // Such a container is unknown to CRI, which answers "not found" or reports success.
 static void on_container_answer(void *arg, const grpc_result_t *result) {
     cri_call_t *call = arg;
     unloaded_t *u = &((runtime_t *)actor_state(call->me))->unloaded;
     const ProtobufCMessageDescriptor *type = call->route->request;
-    const bool has_failed = result->err && result->err != ERR_NOT_FOUND;
+    const bool has_failed =
+        result->err && (result->err != ERR_NOT_FOUND || is_removal(call->route));
     if (!has_failed && !u->is_searched) return send_call(call); // its events have changed meanwhile
     void *request;
     if (!map_len(&u->containers) || has_failed ||
@@ -419,17 +427,15 @@ static void on_container_answer(void *arg, const grpc_result_t *result) {
             unloaded_status(u, ((Cri__ContainerStatusRequest *)request)->container_id);
         if (status.len) amended = (grpc_result_t){.message = "", .body = status};
     } else if (type == &cri__remove_container_request__descriptor) {
-        unloaded_remove(u, ((Cri__RemoveContainerRequest *)request)->container_id);
+        return unloaded_remove(
+            pass_on(call, ((Cri__RemoveContainerRequest *)request)->container_id));
     } else if (type == &cri__remove_pod_sandbox_request__descriptor) {
-        unloaded_remove(u, ((Cri__RemovePodSandboxRequest *)request)->pod_sandbox_id);
+        return unloaded_remove(
+            pass_on(call, ((Cri__RemovePodSandboxRequest *)request)->pod_sandbox_id));
     } else if (map_get(&u->containers, ((Cri__StopContainerRequest *)request)->container_id)) {
         const Cri__StopContainerRequest *stop = request;
-        call->stop = (unloaded_stop_t){.unloaded = u,
-                                       .id = str_dup(stop->container_id),
-                                       .grace_ms = number_duration_ms(stop->timeout),
-                                       .done = on_answer,
-                                       .arg = call};
-        return unloaded_stop(&call->stop);
+        pass_on(call, stop->container_id)->grace_ms = number_duration_ms(stop->timeout);
+        return unloaded_stop(&call->unloaded);
     }
     on_answer(call, &amended);
 }

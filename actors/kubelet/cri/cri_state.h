@@ -94,7 +94,7 @@ typedef struct {
     imap_t calls;                       // cri_call_t by number: under way
     uint64_t call_next;
     VEC(struct cri_call *) held; // those of `calls` that wait for the search of `unloaded`
-    imap_t probes; // probing_t by fd
+    imap_t probes;               // probing_t by fd
     uint64_t probe_next;
     outputs_t outputs;
     char *state_dir;          // containerd's

@@ -273,12 +273,12 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->grpc = grpc_new(socket, &loop, 0);
     grpc_set_header(self->grpc, "containerd-namespace", "k8s.io");
     cri_starts_init(me, socket, loop);
-    self->unloaded = (unloaded_t){.me = me,
-                                  .grpc = self->grpc,
-                                  .root = is_empty(self->args->socket)
-                                              ? str_printf("%s/containerd", self->args->data_dir)
-                                              : str_dup("/var/lib/containerd"),
-                                  .on_searched = cri_calls_on_searched};
+    self->unloaded = (unloaded_t){
+        .me = me,
+        .grpc = self->grpc,
+        .statuses = str_printf("%s/containerd/io.containerd.grpc.v1.cri/containers",
+                               is_empty(self->args->socket) ? self->args->data_dir : "/var/lib"),
+        .on_searched = cri_calls_on_searched};
     image_gate_init(&self->gate, me, self->grpc, self->args->data_dir, TAG_GATE);
     if (!is_empty(self->args->socket)) return ERR_OK;
     shim_sweep_init(&self->shims, me, self->grpc, socket, TAG_SHIMS);

@@ -5,14 +5,13 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
-#include "runtime/base/log.h"
 #include <signal.h>
 
 #define CONTAINERS "/containerd.services.containers.v1.Containers/"
 #define TASKS      "/containerd.services.tasks.v1.Tasks/"
 #define EXITED     CRI__CONTAINER_STATE__CONTAINER_EXITED
 
-enum { TIMEOUT_MS = 30 * 1000, NODES_MAX = 1 << 20, EXIT_UNKNOWN = 255 };
+enum { TIMEOUT_MS = 30 * 1000, SHIM_TIMEOUT_MS = 3000, NODES_MAX = 1 << 20, EXIT_UNKNOWN = 255 };
 
 struct unloaded_container {
     arena_t arena;
@@ -127,8 +126,7 @@ static void read_metadata(unloaded_container_t *c, const node_t *metadata, const
 static bool read_state(const unloaded_t *u, unloaded_container_t *c,
                        const Containerd__Process *task) {
     Cri__ContainerStatus *s = &c->status;
-    const char *file = arena_printf(
-        actor_arena(u->me), "%s/io.containerd.grpc.v1.cri/containers/%s/status", u->root, s->id);
+    const char *file = arena_printf(actor_arena(u->me), "%s/%s/status", u->statuses, s->id);
     const int64_t finished_ns = fs_number_after(file, "\"FinishedAt\":");
     s->created_at = fs_number_after(file, "\"CreatedAt\":");
     s->started_at = fs_number_after(file, "\"StartedAt\":");
@@ -166,7 +164,8 @@ static bool end_if_unanswered(unloaded_t *u, const grpc_result_t *result) {
 
 static void on_task(void *arg, const grpc_result_t *result) {
     unloaded_t *u = arg;
-    if (end_if_unanswered(u, result)) return;
+    u->call = 0;
+    if (result->err != ERR_TIMEOUT && end_if_unanswered(u, result)) return; // a shim may be frozen
     unloaded_container_t *c = current(u);
     const Containerd__GetResponse *reply =
         result->err ? nullptr : unpack(u, &containerd__get_response__descriptor, result->body);
@@ -194,7 +193,7 @@ static void on_record(void *arg, const grpc_result_t *result) {
     read_metadata(c, metadata, reply->container->image);
     const Containerd__GetRequest get = {.base.descriptor = &containerd__get_request__descriptor,
                                         .container_id = c->status.id};
-    u->call = grpc_call(u->grpc, TASKS "Get", &get.base, TIMEOUT_MS, on_task, u);
+    u->call = grpc_call(u->grpc, TASKS "Get", &get.base, SHIM_TIMEOUT_MS, on_task, u);
 }
 
 static void on_status(void *arg, const grpc_result_t *result) {
@@ -218,7 +217,8 @@ static void on_id(void *arg, bytes_t item) {
     if (msg_unpack(&arena, &containerd__get_container_response__descriptor, item, &body, nullptr))
         return;
     const Containerd__Container *record = ((Containerd__GetContainerResponse *)body)->container;
-    if (!record || map_get(&u->containers, record->id)) return;
+    if (!record || strlen(record->id) > UNLOADED_ID_LEN_MAX || map_get(&u->containers, record->id))
+        return;
     unloaded_container_t *c = NEW(unloaded_container_t);
     c->status = (Cri__ContainerStatus){.base.descriptor = &cri__container_status__descriptor,
                                        .id = arena_strdup(&c->arena, record->id),
@@ -274,7 +274,7 @@ void unloaded_reset(unloaded_t *u) {
 
 void unloaded_done(unloaded_t *u) {
     drop_all(u);
-    free((char *)u->root);
+    free(u->statuses);
 }
 
 // ---- CRI's calls --------------------------------------------------------------------------------
@@ -302,7 +302,8 @@ static bool passes(const unloaded_container_t *c, const Cri__ContainerFilter *f)
            (!f->state || f->state->state == c->status.state);
 }
 
-bytes_t unloaded_add_to_list(const unloaded_t *u, const Cri__ContainerFilter *filter, bytes_t list) {
+bytes_t unloaded_add_to_list(const unloaded_t *u, const Cri__ContainerFilter *filter,
+                             bytes_t list) {
     arena_t *arena = actor_arena(u->me);
     Cri__ListContainersResponse more = {
         .base.descriptor = &cri__list_containers_response__descriptor,
@@ -334,14 +335,18 @@ bytes_t unloaded_add_to_list(const unloaded_t *u, const Cri__ContainerFilter *fi
     return (bytes_t){(const void *)text_str(&both), both.len};
 }
 
+static bool has_failed(const grpc_result_t *result) {
+    return result->err && result->err != ERR_NOT_FOUND;
+}
+
 static void on_waited(void *arg, const grpc_result_t *result) {
-    unloaded_stop_t *stop = arg;
+    unloaded_call_t *stop = arg;
     unloaded_t *u = stop->unloaded;
     if (result->err == ERR_TIMEOUT && stop->grace_ms) {
         stop->grace_ms = 0;
         return unloaded_stop(stop);
     }
-    if (result->err && result->err != ERR_NOT_FOUND) return stop->done(stop->arg, result);
+    if (has_failed(result)) return stop->done(stop->arg, result);
     const Containerd__WaitResponse *end =
         result->err ? nullptr : unpack(u, &containerd__wait_response__descriptor, result->body);
     set_end(map_get(&u->containers, stop->id), now_ns(u),
@@ -350,15 +355,15 @@ static void on_waited(void *arg, const grpc_result_t *result) {
 }
 
 static void on_signalled(void *arg, const grpc_result_t *result) {
-    unloaded_stop_t *stop = arg;
-    if (result->err && result->err != ERR_NOT_FOUND) return stop->done(stop->arg, result);
+    unloaded_call_t *stop = arg;
+    if (has_failed(result)) return stop->done(stop->arg, result);
     const Containerd__WaitRequest wait = {.base.descriptor = &containerd__wait_request__descriptor,
                                           .container_id = stop->id};
     (void)grpc_call(stop->unloaded->grpc, TASKS "Wait", &wait.base,
                     stop->grace_ms ? stop->grace_ms : TIMEOUT_MS, on_waited, stop);
 }
 
-void unloaded_stop(unloaded_stop_t *stop) {
+void unloaded_stop(unloaded_call_t *stop) {
     const unloaded_container_t *c = map_get(&stop->unloaded->containers, stop->id);
     const Containerd__KillRequest kill = {.base.descriptor = &containerd__kill_request__descriptor,
                                           .container_id = stop->id,
@@ -366,22 +371,36 @@ void unloaded_stop(unloaded_stop_t *stop) {
     (void)grpc_call(stop->unloaded->grpc, TASKS "Kill", &kill.base, TIMEOUT_MS, on_signalled, stop);
 }
 
-// On a full disk the record may stay. CRI then lists it after its next start, as exited.
-static void on_deleted(void *arg, const grpc_result_t *result) {
-    if (result->err && result->err != ERR_NOT_FOUND)
-        log_debug(actor_address(arg), "delete a container that is not loaded: %s", result->message);
+static const unloaded_container_t *next_to_remove(const unloaded_call_t *call) {
+    size_t at = 0;
+    for (const unloaded_container_t *c; (c = next_of(call->unloaded, &at));)
+        if (c->is_examined && (streq(c->status.id, call->id) || streq(c->sandbox_id, call->id)))
+            return c;
+    return nullptr;
 }
 
-void unloaded_remove(unloaded_t *u, const char *id) {
-    size_t at = 0;
-    for (const unloaded_container_t *c; (c = next_of(u, &at));) {
-        if (!streq(c->status.id, id) && !streq(c->sandbox_id, id)) continue;
-        // Both requests have only the id, as that of Get.
-        const Containerd__GetContainerRequest delete = {
-            .base.descriptor = &containerd__get_container_request__descriptor,
-            .id = c->status.id};
-        (void)grpc_call(u->grpc, TASKS "Delete", &delete.base, TIMEOUT_MS, on_deleted, u->me);
-        (void)grpc_call(u->grpc, CONTAINERS "Delete", &delete.base, TIMEOUT_MS, on_deleted, u->me);
-        drop(u, c->status.id);
-    }
+// The requests to delete a task and a record have only the id, as that of Get.
+static void delete_next(unloaded_call_t *call, const char *path, grpc_done_fn *next) {
+    const unloaded_container_t *c = next_to_remove(call);
+    if (!c) return call->done(call->arg, &(grpc_result_t){.message = ""});
+    snprintf(call->deleted, sizeof call->deleted, "%s", c->status.id);
+    const Containerd__GetContainerRequest request = {
+        .base.descriptor = &containerd__get_container_request__descriptor, .id = c->status.id};
+    (void)grpc_call(call->unloaded->grpc, path, &request.base, TIMEOUT_MS, next, call);
 }
+
+// A record that stayed would have the name of its successor, and containerd would not start.
+static void on_record_deleted(void *arg, const grpc_result_t *result) {
+    unloaded_call_t *call = arg;
+    if (has_failed(result)) return call->done(call->arg, result);
+    drop(call->unloaded, call->deleted);
+    unloaded_remove(call);
+}
+
+static void on_task_deleted(void *arg, const grpc_result_t *result) {
+    unloaded_call_t *call = arg;
+    if (has_failed(result)) return call->done(call->arg, result);
+    delete_next(call, CONTAINERS "Delete", on_record_deleted);
+}
+
+void unloaded_remove(unloaded_call_t *call) { delete_next(call, TASKS "Delete", on_task_deleted); }

@@ -17,26 +17,29 @@
 #include "runtime/base/map.h"
 #include "runtime/net/grpc.h"
 
+enum { UNLOADED_ID_LEN_MAX = 76 }; // containerd's limit
+
 typedef struct unloaded_container unloaded_container_t;
 
 typedef struct {
     actor_t *me;
     grpc_t *grpc;
-    const char *root;          // containerd's folder on the disk; owned
+    char *statuses;            // CRI's folder of containers on the disk; owned
     grpc_done_fn *on_searched; // gets `me`; after an error the next search goes on
     map_t containers;          // by id; during a search also those that it has not examined
     uint64_t call;             // of the search; 0: none runs
     bool has_ids, is_searched;
 } unloaded_t;
 
-// A stop that is in progress.
+// A stop or a removal that is in progress.
 typedef struct {
     unloaded_t *unloaded;
     char *id; // the caller frees it
     int64_t grace_ms;
+    char deleted[UNLOADED_ID_LEN_MAX + 1]; // the container that a removal is deleting
     grpc_done_fn *done;
     void *arg;
-} unloaded_stop_t;
+} unloaded_call_t;
 
 void unloaded_search(unloaded_t *u); // does nothing while a search runs
 // Drops the result, because containerd or the stream of its events has changed.
@@ -49,6 +52,6 @@ bytes_t unloaded_status(const unloaded_t *u, const char *id);
 // Returns CRI's answer with the containers added that pass `filter`, which may be NULL.
 bytes_t unloaded_add_to_list(const unloaded_t *u, const Cri__ContainerFilter *filter, bytes_t list);
 // Sends the stop signal, and SIGKILL after the grace period. Calls `done` when the task has exited.
-void unloaded_stop(unloaded_stop_t *stop);
-// Deletes the container with this id, or those of the sandbox with this id.
-void unloaded_remove(unloaded_t *u, const char *id);
+void unloaded_stop(unloaded_call_t *stop);
+// Deletes the container with the call's id, or those of that sandbox. `done` may be called at once.
+void unloaded_remove(unloaded_call_t *call);

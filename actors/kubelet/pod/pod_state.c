@@ -328,6 +328,7 @@ static void keep_stored_end(pod_t *self, size_t member, const pod_view_t *view) 
         (more->end && more->end->attempt >= stored.attempt))
         return;
     keep_end(self, &stored, true, view->now_ms);
+    assert(more->end);
     more->end->has_vanished = !may_have_restarted_all(self, view);
 }
 

@@ -82,12 +82,12 @@ protect() { on m1 mount --bind -o ro "$statuses" "$statuses"; }
 unprotect() { on m1 umount -l "$statuses"; }
 has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep "$2"; } # POD TEXT
 interrupt unstored Never protect; await 60 has_event unstored-1 'failed to update container'
-kill_actors; unprotect; await 120 have_ended unstored
+kill_actors m1; unprotect; await 120 have_ended unstored
 check "a start that containerd cannot record: the pod runs once" none_ran_twice unstored
 # The task is gone and its events are over before the new actors start. CRI shows the end only later.
 manifest slow-1 Never '' 'until [ -e /runs/slow-ends ]; do sleep 0.1; done' | create
 await 60 ctl wait --for=condition=Ready pod/slow-1 --timeout=5s
-protect; : > "$RUNS/slow-ends"; wait_s 1; kill_actors; await 60 m1_ready; wait_s 6; unprotect
+protect; : > "$RUNS/slow-ends"; wait_s 1; kill_actors m1; await 60 m1_ready; wait_s 6; unprotect
 check "an end that containerd stores late is found by new actors" until_true 40 have_ended slow
 manifest kept-1 Never '' 'exec sleep 7002' | create; await 60 ctl wait --for=condition=Ready pod/kept-1 --timeout=5s
 manifest deleted-1 Always '' 'trap "sleep 1; echo TERM >> /runs/deleted; exit" TERM; sleep 7003 & wait' | create
@@ -103,14 +103,15 @@ ctl delete pod deleted-1 --grace-period=30 --wait=false > /dev/null
 check "it stops when its pod is deleted" until_true 60 eval '! on m1 pgrep -fx "sleep 7003"'
 check "and has its grace period" grep -q TERM "$RUNS/deleted"
 check "one that ignores TERM is killed after it" ctl delete pod stubborn-1 --grace-period=2 --timeout=60s
-kill_actors; await 60 m1_ready; rm "$RUNS/probed"; : > "$RUNS/ending-ends"
+kill_actors m1; await 60 m1_ready; rm "$RUNS/probed"; : > "$RUNS/ending-ends"
 check "new actors go on with the probes" until_true 20 ctl wait --for=condition=Ready=false pod/probed-1 --timeout=2s
 check "and report an end with its exit code" until_true 20 all_completed ending
-unprotect
-check "containerd is restarted, and loads the others" until_true 120 ctl exec kept-1 -- true
+check "exec works" ctl exec kept-1 -- true
+kept=$(ctl get pod kept-1 -o jsonpath='{.status.containerStatuses[0].containerID}'); : > "$WORK/room"; unprotect
+check "containerd is restarted, and loads the others" until_true 120 test "$statuses/${kept##*/}/status" -nt "$WORK/room"
 check "which have kept their processes" test "$(on m1 pgrep -fx 'sleep 700[12]')" = "$processes"
 check_text "and have not restarted" ' Running  0$' "$(results kept)"
-kill_actors; await 60 m1_ready; wait_s 2
+kill_actors m1; await 60 m1_ready; wait_s 2
 check "the exit code stays" all_completed ending
 check "and that pod has run once" none_ran_twice ending
 check "the deleted one leaves no record" until_true 60 prints_nothing \
