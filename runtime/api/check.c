@@ -357,6 +357,7 @@ bool check_json_numbers(field_errors_t *e, const path_t *path, const node_t *tre
     if (tree->type != NODE_MAP && tree->type != NODE_LIST) return true;
     path_t here = {.up = path};
     for (const node_t *child = tree->first; child; child = child->next, here.index++) {
+        if (child->type != NODE_NUMBER && child->type != NODE_MAP && child->type != NODE_LIST) continue;
         here.name = tree->type == NODE_MAP ? child->key : NULL;
         if (!check_json_numbers(e, &here, child)) return false;
     }

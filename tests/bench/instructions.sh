@@ -59,9 +59,19 @@ start() { # SYSTEM
     pid=$!; await_api $((SECONDS + 120))
 }
 
+# The store reads all its data 10 s after its start, and then daily. That would count for whichever row runs then.
+await_verification() {
+    local end=$((SECONDS + 120))
+    until curl -sfk -H "Authorization: Bearer $token" "$url/metrics" | grep 'store_verifications_total.* [1-9]' > /dev/null; do
+        [ $SECONDS -le $end ] || { echo "the store has not verified its data" >&2; exit 1; }
+        sleep 1
+    done
+}
+
 for system in released now; do
     port=$("$here/tests/free_port"); url=https://127.0.0.1:$port
     start $system
+    [ $system = released ] || await_verification # ed129847 has none
     COUNTER=callgrind OBJECTS=${OBJECTS:-500} "$here/tests/bench/operator_work.py" "$url" "$token" "$work/$system" "$pid" "$@" |
         sed -n 's/^cpu_//p' > "$work/$system.counts"
     stop

@@ -551,8 +551,9 @@ static bool find_repeated(read_t *r, const node_t *node, const path_t *path) {
         strict_error(r, again[i], "duplicate", &(path_t){path, again[i]->key, 0, false});
     if (node->type != NODE_MAP && node->type != NODE_LIST) return false;
     size_t index = 0;
-    for (const node_t *c = node->first; c; c = c->next) {
-        path_t here = {path, node->type == NODE_MAP ? c->key : NULL, index++, false};
+    for (const node_t *c = node->first; c; c = c->next, index++) {
+        if (c->type != NODE_MAP && c->type != NODE_LIST) continue;
+        path_t here = {path, node->type == NODE_MAP ? c->key : NULL, index, false};
         len += find_repeated(r, c, &here);
     }
     return len > 0;

@@ -67,9 +67,7 @@ static bool scalar_is_zero(field_t *f, const void *at) {
     if (f->type == PROTOBUF_C_TYPE_BYTES) return ((const ProtobufCBinaryData *)at)->len == 0;
     if (f->type == PROTOBUF_C_TYPE_DOUBLE) return *(const double *)at == 0;
     if (f->type == PROTOBUF_C_TYPE_FLOAT) return *(const float *)at == 0;
-    uint64_t bits = 0;
-    memcpy(&bits, at, msg_element_size(f));
-    return bits == 0;
+    return msg_element_size(f) == sizeof(uint64_t) ? !*(const uint64_t *)at : !*(const uint32_t *)at;
 }
 
 bool msg_scalar_is_set(const api_type_t *type, const ProtobufCMessage *msg, field_t *f) {
@@ -78,7 +76,8 @@ bool msg_scalar_is_set(const api_type_t *type, const ProtobufCMessage *msg, fiel
     if (oneof && FIELD_IN(msg, f->quantifier_offset, uint32_t) != f->id) return false;
     if (f->type == PROTOBUF_C_TYPE_MESSAGE) return *(void *const *)at != NULL;
     if (f->type == PROTOBUF_C_TYPE_STRING) {
-        if (!*(void *const *)at) return false;
+        const char *text = *(const char *const *)at;
+        if (!text || *text) return text;
     } else if (f->label == PROTOBUF_C_LABEL_OPTIONAL && !oneof &&
                !FIELD_IN(msg, f->quantifier_offset, protobuf_c_boolean)) {
         return false;
@@ -144,13 +143,17 @@ static void put_bytes(packer_t *p, const void *bytes, size_t len) {
     if (p->len <= p->cap && len) memcpy(p->end - p->len, bytes, len);
 }
 
-static void put_varint(packer_t *p, uint64_t v) {
-    if (v < 0x80) {
-        if (++p->len <= p->cap) p->end[-(ptrdiff_t)p->len] = (uint8_t)v;
-        return;
-    }
+// It is not inlined, because its array would give each caller a stack canary.
+[[gnu::noinline]] static void put_long_varint(packer_t *p, uint64_t v) {
     uint8_t out[VARINT_MAX_BYTES];
     put_bytes(p, out, (size_t)(varint_put(out, v) - out));
+}
+
+static inline void put_varint(packer_t *p, uint64_t v) {
+    if (v >= 0x80)
+        put_long_varint(p, v);
+    else if (++p->len <= p->cap)
+        p->end[-(ptrdiff_t)p->len] = (uint8_t)v;
 }
 
 // A field that takes no NUL may quote a text that has one: it gets U+FFFD.

@@ -72,14 +72,27 @@ static err_t count(unpack_t *u) {
 }
 
 // ---- the wire -----------------------------------------------------------------------------------
-static bool read_long_varint(reader_t *r, uint64_t *ret_v) {
-    return varint_take(&r->at, r->end, ret_v);
+typedef struct {
+    const uint8_t *next; // NULL: it is malformed
+    uint64_t value;
+} long_varint_t;
+
+// It takes no addresses, because they would give each caller a stack canary.
+[[gnu::noinline]] static long_varint_t read_long_varint(reader_t r) {
+    uint64_t value = 0;
+    const bool is_read = varint_take(&r.at, r.end, &value);
+    return (long_varint_t){is_read ? r.at : NULL, value};
 }
 
-static inline bool read_varint(reader_t *r, uint64_t *ret_v) {
-    if (r->at == r->end || *r->at & 0x80) return read_long_varint(r, ret_v);
-    *ret_v = *r->at++;
-    return true;
+static ALWAYS_INLINE bool read_varint(reader_t *r, uint64_t *ret_v) {
+    if (r->at != r->end && !(*r->at & 0x80)) {
+        *ret_v = *r->at++;
+        return true;
+    }
+    const long_varint_t read = read_long_varint(*r);
+    *ret_v = read.value;
+    if (read.next) r->at = read.next;
+    return read.next;
 }
 
 static bool read_fixed(reader_t *r, size_t len, reader_t *ret_body) {
@@ -89,7 +102,7 @@ static bool read_fixed(reader_t *r, size_t len, reader_t *ret_body) {
     return true;
 }
 
-static bool read_body(reader_t *r, reader_t *ret_body) {
+static ALWAYS_INLINE bool read_body(reader_t *r, reader_t *ret_body) {
     uint64_t len;
     return read_varint(r, &len) && read_fixed(r, len, ret_body);
 }

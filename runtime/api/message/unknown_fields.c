@@ -8,7 +8,8 @@ typedef struct {
     size_t len;
 } unknown_parts_t;
 
-static unknown_parts_t parts_of(const ProtobufCMessage *msg, const ProtobufCFieldDescriptor *f) {
+static ALWAYS_INLINE unknown_parts_t parts_of(const ProtobufCMessage *msg,
+                                              const ProtobufCFieldDescriptor *f) {
     if (f->type != PROTOBUF_C_TYPE_MESSAGE) return (unknown_parts_t){0};
     if (f->label == PROTOBUF_C_LABEL_REPEATED)
         return (unknown_parts_t){FIELD_IN(msg, f->offset, ProtobufCMessage **),

@@ -75,7 +75,9 @@ bool openapi_is_reserved_in_cel(const char *name) {
                                            "function", "if",        "import",   "let",  "loop",
                                            "package",  "namespace", "return",   "var",  "void",
                                            "while",    NULL};
-    return is_one_of(name, reserved);
+    for (const char *const *word = reserved; *word; word++)
+        if (**word == *name && streq(*word, name)) return true;
+    return false;
 }
 
 const char *openapi_name_in_cel(arena_t *arena, const char *name) {

@@ -197,7 +197,13 @@ err_t openapi_parse(arena_t *arena, const node_t *tree, const openapi_t **ret_sc
 
 // ---- parts --------------------------------------------------------------------------------------
 const openapi_t *openapi_property(const openapi_t *s, const char *name, size_t len) {
+    enum { SCANNED_MAX = 8 }; // among so few, the length and the first byte leave one or none
     size_t low = 0, high = s->properties_len;
+    if (high <= SCANNED_MAX && len) {
+        for (const openapi_property_t *p = s->properties; high--; p++)
+            if (p->len == len && *p->name == *name && !memcmp(p->name, name, len)) return p->schema;
+        return NULL;
+    }
     while (low < high) {
         size_t middle = (low + high) / 2;
         const openapi_property_t *p = &s->properties[middle];

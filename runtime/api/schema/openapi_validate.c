@@ -343,6 +343,7 @@ static void find_nulls(field_errors_t *e, const openapi_t *s, const node_t *v, c
     size_t i = 0;
     if (v->type != NODE_MAP && v->type != NODE_LIST) return;
     for (const node_t *c = v->first; c; c = c->next, i++) {
+        if (c->type != NODE_NULL && c->type != NODE_MAP && c->type != NODE_LIST) continue;
         const bool is_item = v->type == NODE_LIST;
         const openapi_t *inside = is_item ? s->items : openapi_value(s, c);
         if (!inside || (!is_item && (!path || s->is_embedded) && openapi_is_typed_meta(c)))

@@ -14,6 +14,7 @@ typedef struct {
     char *at, *end;          // end[0] is a NUL
     uint32_t line;
     size_t nodes, nodes_max;
+    size_t string_len; // the length of the string that was read last
     int depth;
     bool is_outline;     // see node_parse_outline
     const node_t *known; // see node_parse_changed; the first field whose key may still follow
@@ -25,7 +26,7 @@ static err_t refuse(const parser_t *p, err_t err, const char *what) {
 }
 
 // `where` as Go says it: "looking for …", "after …".
-static err_t unexpected(const parser_t *p, const char *where) {
+[[gnu::cold, gnu::noinline]] static err_t unexpected(const parser_t *p, const char *where) {
     if (p->at >= p->end)
         return why_set(p->why, ERR_MALFORMED, "line %u: unexpected end of JSON input", p->line);
     char shown[8];
@@ -102,29 +103,33 @@ static err_t read_escape(parser_t *p, char **out) {
     return ERR_OK;
 }
 
-// Moves the rest of a string to *out, without its escapes. It ends at the closing quote.
-static err_t read_escaped(parser_t *p, char **out) {
+// Moves the rest of a string over its escapes, up to the closing quote. It is not inlined, because
+// its locals would give each caller a stack canary.
+[[gnu::noinline]] static err_t read_escaped(parser_t *p) {
+    char *const start = p->at, *out = start;
     while (p->at < p->end && *p->at != '"') {
         if (*p->at++ != '\\') return refuse(p, ERR_MALFORMED, "a control character in a string");
-        err_t err = read_escape(p, out);
+        err_t err = read_escape(p, &out);
         if (err) return err;
-        size_t len = (size_t)(find_stop(p->at, p->end) - p->at);
-        memmove(*out, p->at, len);
-        *out += len;
-        p->at += len;
+        size_t plain = (size_t)(find_stop(p->at, p->end) - p->at);
+        memmove(out, p->at, plain);
+        out += plain;
+        p->at += plain;
     }
+    p->string_len += (size_t)(out - start);
     return p->at < p->end ? ERR_OK : refuse(p, ERR_MALFORMED, "unexpected end of JSON input");
 }
 
-// p->at is behind the opening quote.
-static inline err_t read_string(parser_t *p, const char **ret_text, size_t *ret_len) {
-    char *start = p->at, *out = p->at = find_stop(start, p->end);
-    err_t err = *out == '"' ? ERR_OK : read_escaped(p, &out);
+// Leaves the string's length in p->string_len. p->at is behind the opening quote.
+static inline err_t read_string(parser_t *p, const char **ret_text) {
+    char *start = p->at;
+    p->at = find_stop(start, p->end);
+    p->string_len = (size_t)(p->at - start);
+    err_t err = *p->at == '"' ? ERR_OK : read_escaped(p);
     if (err) return err;
-    p->at++; // the quote; `out` is at or before it
-    *out = 0;
+    p->at++; // the quote; the string ends at or before it
+    start[p->string_len] = 0;
     *ret_text = start;
-    *ret_len = (size_t)(out - start);
     return ERR_OK;
 }
 
@@ -217,10 +222,9 @@ static err_t read_value(parser_t *p, node_t *n);
 static err_t read_key(parser_t *p, node_t *n) {
     if (*p->at != '"') return unexpected(p, "looking for beginning of object key string");
     p->at++;
-    size_t len;
-    err_t err = read_string(p, &n->key, &len);
+    err_t err = read_string(p, &n->key);
     if (err) return err;
-    n->key_len = (uint32_t)len;
+    n->key_len = (uint32_t)p->string_len;
     skip_space(p);
     if (*p->at != ':') return unexpected(p, "after object key");
     p->at++;
@@ -296,10 +300,13 @@ static err_t read_value(parser_t *p, node_t *n) {
     case '[':
         if (p->depth == 1 && (p->is_outline || p->known) && keep_as_text(p, n)) return ERR_OK;
         return read_children(p, n);
-    case '"':
+    case '"': {
         p->at++;
         n->type = NODE_STRING;
-        return read_string(p, &n->text, &n->text_len);
+        const err_t err = read_string(p, &n->text);
+        n->text_len = p->string_len;
+        return err;
+    }
     case '-':
     case '0' ... '9': return read_number(p, n);
     default: return read_word(p, n);

@@ -37,7 +37,8 @@ static bool is_normalized(const char *text, size_t len) {
 void node_normalize_numbers(arena_t *arena, node_t *tree) {
     if (tree->type == NODE_LIST || tree->type == NODE_MAP)
         for (node_t *child = tree->first; child; child = child->next)
-            node_normalize_numbers(arena, child);
+            if (child->type == NODE_NUMBER || child->type == NODE_MAP || child->type == NODE_LIST)
+                node_normalize_numbers(arena, child);
     if (tree->type != NODE_NUMBER || node_is_text(tree) ||
         is_normalized(tree->text, tree->text_len))
         return;
