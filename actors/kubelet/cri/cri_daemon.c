@@ -33,9 +33,8 @@ void cri_daemon_reload(actor_t *me) {
     if (self->pidfd < 0 || !self->unloaded.is_searched || !map_len(&self->unloaded.containers))
         return;
     actor_timer(me, TAG_RELOAD, RELOAD_CHECK_MS);
-    const char *statuses = self->unloaded.statuses;
-    if (self->is_restarting || ran_ms < self->reload_delay_ms || access(statuses, W_OK) ||
-        disk_check_room(statuses, NULL))
+    if (self->is_restarting || ran_ms < self->reload_delay_ms ||
+        !unloaded_has_room(&self->unloaded))
         return;
     self->reload_delay_ms = backoff_next_ms(backoff, self->reload_delay_ms);
     cri_daemon_restart(me, "containerd has not loaded all containers");

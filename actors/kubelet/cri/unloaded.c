@@ -5,7 +5,9 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/disk_reserve.h"
 #include <signal.h>
+#include <unistd.h>
 
 #define CONTAINERS "/containerd.services.containers.v1.Containers/"
 #define TASKS      "/containerd.services.tasks.v1.Tasks/"
@@ -52,6 +54,10 @@ void unloaded_on_exit(unloaded_t *u, const char *id, uint32_t exit_code) {
     set_end(map_get(&u->containers, id), now_ns(u), (int32_t)exit_code, true);
 }
 
+bool unloaded_has_room(const unloaded_t *u) {
+    return !access(u->statuses, W_OK) && !disk_check_room(u->statuses, nullptr);
+}
+
 // ---- containerd's record ------------------------------------------------------------------------
 // An image names its signal with or without "SIG", or by its number.
 static int signal_of(const char *name) {
@@ -65,15 +71,15 @@ static int signal_of(const char *name) {
 }
 
 // The entries of all maps of strings have the layout of this one.
-typedef Cri__ContainerStatus__LabelsEntry pair_t;
+typedef Cri__ContainerStatus__LabelsEntry string_entry_t;
 
 static void *pairs_of(arena_t *arena, const ProtobufCMessageDescriptor *type, const node_t *map,
                       size_t *ret_len) {
-    pair_t **pairs = ARENA_ARRAY(arena, pair_t *, (map ? node_len(map) : 0) + 1);
+    string_entry_t **pairs = ARENA_ARRAY(arena, string_entry_t *, (map ? node_len(map) : 0) + 1);
     *ret_len = 0;
     for (const node_t *n = map && map->type == NODE_MAP ? map->first : nullptr; n; n = n->next) {
         if (n->type != NODE_STRING) continue;
-        pair_t *pair = pairs[(*ret_len)++] = msg_new(arena, type);
+        string_entry_t *pair = pairs[(*ret_len)++] = msg_new(arena, type);
         pair->key = arena_strdup(arena, n->key);
         pair->value = arena_strdup(arena, n->text);
     }
@@ -116,7 +122,7 @@ static void read_metadata(unloaded_container_t *c, const node_t *metadata, const
                          node_get(config, "labels"), &s->n_labels);
     s->annotations = pairs_of(arena, &cri__container_status__annotations_entry__descriptor,
                               node_get(config, "annotations"), &s->n_annotations);
-    pair_t *mark = msg_new(arena, &cri__container_status__labels_entry__descriptor);
+    string_entry_t *mark = msg_new(arena, &cri__container_status__labels_entry__descriptor);
     mark->key = POD_LABEL_UNLOADED;
     s->labels[s->n_labels++] = mark;
 }

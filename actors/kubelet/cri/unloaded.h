@@ -46,6 +46,7 @@ void unloaded_search(unloaded_t *u); // does nothing while a search runs
 void unloaded_reset(unloaded_t *u);
 void unloaded_done(unloaded_t *u); // after grpc_destroy
 void unloaded_on_exit(unloaded_t *u, const char *id, uint32_t exit_code);
+bool unloaded_has_room(const unloaded_t *u); // a new containerd could write the statuses
 
 // Returns the answer to ContainerStatus in the actor's arena. It is empty for other containers.
 bytes_t unloaded_status(const unloaded_t *u, const char *id);
