@@ -33,6 +33,7 @@ create() { ctl create -f - > /dev/null; }
 pid_of_containerd() { cut -d ' ' -f 1 "$WORK/m1/run/containerd.pid"; }
 has_other_containerd() { [ "$(pid_of_containerd)" != "$1" ]; } # PID
 kill_containerd() { local pid; pid=$(pid_of_containerd); on m1 kill -9 "$pid"; await 60 has_other_containerd "$pid"; }
+# shellcheck disable=SC2119
 restart_troupe() { troupe m1 down --run-dir "$WORK/m1/run" > /dev/null; m1_up > /dev/null; }
 results() { # ROUND: a line with name, phase, reason and restarts for each pod
     ctl get pods -l "round=$1" -o json |
