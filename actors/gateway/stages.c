@@ -44,12 +44,13 @@ static const Meta__Status *refuse_accept(gateway_request_t *r, bool is_discovery
 static bool check_headers(actor_t *me, gateway_request_t *r) {
     bool is_discovery = r->route.kind == ROUTE_CORE || r->route.kind == ROUTE_GROUPS;
     unsigned shapes = is_discovery ? MEDIA_SHAPES_OF_DISCOVERY : MEDIA_SHAPES_OF_OBJECTS;
-    if (r->route.kind == ROUTE_OBJECTS && !discovery_has_group(&scheme_compiled, r->route.group))
+    const char *accept = http_request_header(r->http, "Accept");
+    if (r->route.kind == ROUTE_OBJECTS && accept && strchr(accept, '*') &&
+        !discovery_has_group(&scheme_compiled, r->route.group))
         shapes |= MEDIA_TAKES_WILDCARD;
     bool has_own_types =
         r->handler->ignores_accept || streq(r->route.sub, "log") || streq(r->route.sub, "proxy");
-    if (!has_own_types &&
-        !media_negotiate(http_request_header(r->http, "Accept"), shapes, &r->form.media))
+    if (!has_own_types && !media_negotiate(accept, shapes, &r->form.media))
         r->refusal = refuse_accept(r, is_discovery);
     return true;
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # instructions - counts the instructions of each row of the operators' work (operator_work.py), for this build and for
-# the release ed129847. The count does not depend on the load of the machine. It fails if a row is above 110 %.
+# the release ed129847. The count depends little on the load of the machine. It fails if a row is above 110 %.
 #
 #   tests/bench/instructions.sh [ROW…]     needs valgrind, and no root
 #

@@ -157,11 +157,12 @@ static cel_value_t value_of(arena_t *arena, const openapi_t *s, const node_t *v)
         values[len] = value_of(arena, is_item ? s->items : openapi_value(s, c), c);
         names[len++] = c->key;
         if (!is_property) continue;
-        if (openapi_is_reserved_in_cel(c->key)) { // it has both names
+        const char *name = openapi_name_in_cel(arena, c->key);
+        if (name != c->key && openapi_is_reserved_in_cel(c->key)) { // it has both names
             values[len] = values[len - 1];
             len++;
         }
-        names[len - 1] = openapi_name_in_cel(arena, c->key);
+        names[len - 1] = name;
     }
     if (v->type == NODE_MAP) return cel_map(arena, names, values, len);
     return is_unordered(s) ? cel_set(arena, values, len, keys_in_cel(arena, s))

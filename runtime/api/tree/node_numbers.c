@@ -53,7 +53,8 @@ void node_normalize_numbers(arena_t *arena, node_t *tree) {
 
 bool node_is_too_large(arena_t *arena, const node_t *n) {
     if (n->type != NODE_NUMBER || node_is_text(n)) return false;
-    bool has_exponent = memchr(n->text, 'e', n->text_len) || memchr(n->text, 'E', n->text_len);
+    bool has_exponent = false;
+    for (size_t i = 0; i < n->text_len; i++) has_exponent |= n->text[i] == 'e' || n->text[i] == 'E';
     return (has_exponent || n->text_len > DBL_MAX_10_EXP) &&
            !isfinite(strtod(node_scalar_text(arena, n), NULL));
 }

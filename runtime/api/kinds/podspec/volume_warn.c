@@ -30,13 +30,15 @@ void warn_of_old_source(warnings_t *w, const char *path, const ProtobufCMessage 
 
 // ---- files that replace each other --------------------------------------------------------------
 typedef struct {
+    const char *folder, *shown; // the path with a slash behind it; as a warning shows it
+} volume_warn_file_t;
+
+typedef struct {
     warnings_t *out;
     field_errors_t quoting;
     const char *volume, *sort;
     const char *source; // of the files that are added now, if the volume is projected; else NULL
-    struct {
-        const char *folder, *shown; // the path with a slash behind it; as a warning shows it
-    } at[FILES_COMPARED_MAX];
+    volume_warn_file_t *at;
     size_t len;
 } volume_files_t;
 
@@ -93,7 +95,8 @@ static void add_projection(volume_files_t *files, const Core__VolumeProjection *
 }
 
 static void warn_of_files(warnings_t *w, const char *name, const Core__VolumeSource *s) {
-    volume_files_t files = {.out = w, .quoting = {.arena = w->arena}, .volume = name};
+    volume_warn_file_t at[FILES_COMPARED_MAX]; // too large to be zeroed for each volume
+    volume_files_t files = {.out = w, .quoting = {.arena = w->arena}, .volume = name, .at = at};
     if (s->configmap)
         add_keys(&files, &files.sort, "ConfigMap", name_in(s->configmap->localobjectreference),
                  s->configmap->items, s->configmap->n_items);
