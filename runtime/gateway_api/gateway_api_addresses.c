@@ -51,7 +51,7 @@ static void find_service(gateway_api_planner_t *p, gateway_api_parent_t *gateway
     const char *problem =
         service || !p->view->service_problem ? NULL : p->view->service_problem(p->view->arg, key);
     gateway->is_forbidden =
-        problem ||
+        problem || gateway->is_name_taken ||
         (!service && gateway_api_published(p->view->published, GATEWAY_API_FORBIDDEN,
                                            or_empty(object_meta_read(object->message)->uid)));
     if (!service)
@@ -152,7 +152,9 @@ static void note_taken_port(gateway_api_planner_t *p, gateway_api_listener_t *l)
                                  l->port);
     if (node)
         l->closed_cause = arena_printf(
-            p->arena, "another program has this port on node %s; stop it, or choose another port",
+            p->arena,
+            "another program has this port on node %s; choose another port, or stop it "
+            "and run `sudo troupe accept ports` there",
             node);
 }
 

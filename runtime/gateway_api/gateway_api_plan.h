@@ -118,7 +118,7 @@ struct gateway_api_parent {
     bool has_unusable_address;    // in its spec, so it is served at no address
     bool is_orphan;               // its Service has no owner, as after a restore, and is adopted
     bool is_name_taken;           // by another Service
-    bool is_forbidden; // it has never got its Service, so it keeps no other Gateway from a host
+    bool is_forbidden; // it cannot get its Service, so it keeps no other Gateway from a host
     size_t sets_len, ports_len;
 };
 

@@ -34,7 +34,7 @@ typedef struct {
     int64_t revision; // that `id` and `text` were read from
     char id[SERVER_PAIR_ID_BYTES];
     char *text; // owned; the problem of a Secret or a Service, or the certificates of a ConfigMap
-    bool has_existed;
+    bool has_existed; // as the Service of a Gateway
 } gateway_api_input_t;
 
 typedef struct {
@@ -116,7 +116,8 @@ static const record_t *use(controller_t *c, size_t what, const char *key,
     input->pass = self->pass;
     if (ret_input) *ret_input = input;
     const record_t *r = informer_get_key(controller_cache(c, what), key);
-    input->has_existed |= r != NULL;
+    input->has_existed |=
+        what == SERVICES && r && load_balancer_is_of_gateway(RECORD_AS(Core__Service, r));
     return r;
 }
 

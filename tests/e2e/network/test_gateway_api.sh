@@ -170,7 +170,10 @@ soon "the port is served when it is free" ' 404$' fetch http://any:8090/
 ctl create namespace poor > /dev/null
 ctl -n poor create quota none --hard=services.loadbalancers=0 > /dev/null
 await 15 is loadbalancers ctl -n poor get quota none -o jsonpath='{.status.used}'
+ctl -n poor create service clusterip all-troupe --tcp=80 > /dev/null
 put Gateway 'all, namespace: poor' 'gatewayClassName: troupe, listeners: [{name: a, port: 8080, protocol: HTTP}, {name: b, port: 8092, protocol: HTTP}]'
+await 15 is 'belongs to something else' ctl -n poor get gateway all -o jsonpath='{.status.conditions}'
+ctl -n poor delete service all-troupe > /dev/null
 soon "a Gateway names the quota that forbids its Service" 'all-troupe: .*exceeded quota' ctl -n poor get gateway all -o jsonpath='{.status.conditions}'
 sleep 1 # ages are in seconds
 put Gateway named 'gatewayClassName: troupe, listeners: [{name: a, port: 8092, protocol: HTTP, hostname: named}]'
