@@ -463,7 +463,8 @@ void run_requested(run_t *r, size_t check, const url_result_t *result) {
     if (r->phase == RUN_PREPARE || result->began_ms < r->began_ms) return;
     address->sum.redirects += result->is_available && url_result_is_redirect(result);
     address->sum.client_errors += result->is_available && result->code / 100 == 4;
-    availability_add(&address->sum, result->began_ms - r->began_ms, result->is_available);
+    availability_add(&address->sum, result->began_ms - r->began_ms, result->ended_ms - r->began_ms,
+                     result->is_available);
     if (result->is_answered || result->began_ms - address->error_ms < ERROR_EVERY_MS) return;
     CLEANUP(arena_done) arena_t scratch = {0};
     address->error_ms = result->began_ms;

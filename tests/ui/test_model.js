@@ -79,9 +79,11 @@ await check('an unplugged master is out of the quorum, though it reports', () =>
     assert.deepEqual([model.parts.get('node/m2').trouble, model.quorum.mayFail], ['unplugged', -1]);
 });
 
-await check('the gap of a URL lasts from its first failed request to the next good one', () => {
+await check('the gap of a URL lasts from its first failed request to the next good answer', () => {
     const visits = ['', 'no answer', 'no answer', '', 'status 503', ''].map((error, i) => ({ at: i * 100, ms: 1, error }));
-    assert.deepEqual(findOutages(visits), [{ since: 100, until: 300 }, { since: 400, until: 500 }]);
+    assert.deepEqual(findOutages(visits), [{ since: 100, until: 301 }, { since: 400, until: 501 }]);
+    const ends = results => findOutages([...results].map((c, i) => ({ at: i * 100, ms: Number(c) * 100, error: c === 'x' ? 'no answer' : '' }))).map(gap => gap.until);
+    assert.deepEqual(['0xxx9876543210', '0x907050', '88888x8888'].map(ends), [[1300], [300], [700]]);
 });
 
 await check('no boxes overlap, and 1,000 nodes fit on a screen', () => {

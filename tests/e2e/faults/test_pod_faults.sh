@@ -91,7 +91,7 @@ report() { create "$@" > /dev/null; ctl wait "experiment/$1" --for=jsonpath='{.s
 frozen="faults: [{action: pause, targets: [pods/default/app=web], at: 500ms, for: 4s}]"
 check_text "a verdict has the availability beside it" "Passed \($url: [1-6][0-9]\.[0-9] % available, longest gap [2-9]\.[0-9] s\)" \
     "$(report measured "steadyState: [{type: HTTP, address: '$url'}], $frozen")"
-check_text "a gap can be forbidden" 'Failed .*had a gap of .* maxGap is 1s' "$(report gap "steadyState: [{type: HTTP, address: '$url', maxGap: 1s}], $frozen")"
+check_text "a gap can be forbidden, and has the whole time of the pause" 'Failed .*had a gap of .* maxGap is 3400ms' "$(report gap "steadyState: [{type: HTTP, address: '$url', maxGap: 3400ms}], $frozen")"
 check_text "and availability be demanded" 'Failed .*minAvailability is 99' "$(report lossy "steadyState: [{type: HTTP, address: '$url', minAvailability: 99}],
     faults: [{action: drop, probability: 0.5, targets: [pods/default/app=web]}]")"
 check_text "time without a measure counts as a gap" 'Failed .*no master has measured .* maxGap is 1s' \

@@ -24,13 +24,21 @@ export function findGaps(probes, now, isRecorded) {
     return gaps;
 }
 
+/** Returns when the good answers came. @param {Visit[]} visits */
+const answersOf = visits => visits.filter(visit => !visit.error).map(visit => visit.at + visit.ms);
+
 /** The same for the user's URL, as an Experiment counts it. @param {Visit[]} visits in the order of sending */
 export function findOutages(visits) {
     /** @type {{since: number, until: number}[]} */
     const gaps = [];
     for (const [i, visit] of visits.entries()) {
-        if (visits[i - 1]?.error) gaps[gaps.length - 1].until = visit.at;
+        const gap = gaps[gaps.length - 1];
+        if (visits[i - 1]?.error) gap.until = visit.at;
         else if (visit.error) gaps.push({ since: visit.at, until: visit.at });
+        if (visit.error || !visits[i - 1]?.error) continue;
+        // A stall lasts until its first answer, but a slow service still answers older requests.
+        const overlap = Math.max(gap.since, ...answersOf(visits.slice(0, i))) - gap.since;
+        gap.until = Math.max(visit.at, Math.min(...answersOf(visits.slice(i))) - overlap);
     }
     return gaps;
 }
