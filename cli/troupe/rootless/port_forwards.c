@@ -5,12 +5,14 @@
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
+#include "runtime/format/number.h"
 
-enum { FIRST_CALL_MS = 500, CALL_MS = 5000, COLUMNS = 3 };
+enum { FIRST_CALL_MS = 500, CALL_MS = 5000, COLUMNS = 3, OWNERS_MAX_BYTES = 64 << 20 };
 
 typedef struct {
-    int64_t number; // 0: no port of the computer is free
-    int host_port;
+    int64_t number; // 0: it is closed
+    int host_port;  // it stays while the forward is closed, until another one takes it; 0: none
+    bool is_udp;
     char *address; // owned
 } open_forward_t;
 
@@ -21,14 +23,62 @@ struct port_forwards {
     int64_t revision;
     port_view_t view; // in `arena`; it has the objects of that revision
     arena_t arena;
-    char *machines; // owned; the names of those that were up at the last plan
-    map_t open;     // the key of a port_wanted_t -> open_forward_t, owned
+    char *machines;    // owned; the names of those that were up at the last plan
+    map_t open;        // the key of a port_wanted_t -> open_forward_t, owned
+    bool has_new_port; // SITE_PORT_OWNERS lacks it
 };
 
+// ---- the owners of ports: a line "HOST_PORT PROTOCOL KEY" for each ------------------------------
+static open_forward_t *forward_of(port_forwards_t *self, const char *key, bool is_udp) {
+    open_forward_t *forward = map_get(&self->open, key);
+    if (!forward) map_put(&self->open, key, forward = NEW(open_forward_t));
+    forward->is_udp = is_udp;
+    return forward;
+}
+
+static void read_owners(port_forwards_t *self) {
+    CLEANUP(free_charp) char *path = str_printf("%s/" SITE_PORT_OWNERS, self->folder);
+    CLEANUP(text_done) text_t lines = TEXT_HEAP;
+    if (fs_read(path, OWNERS_MAX_BYTES, &lines, NULL)) return;
+    for (char *rest = lines.at, *line; (line = strsep(&rest, "\n"));) {
+        const char *number = strsep(&line, " "), *protocol = strsep(&line, " ");
+        int64_t port;
+        if (line && number_parse(number, 1, UINT16_MAX, &port))
+            forward_of(self, line, streq(protocol, "UDP"))->host_port = (int)port;
+    }
+}
+
+static void write_owners(port_forwards_t *self, arena_t *arena) {
+    text_t lines = {.arena = arena};
+    const char *key;
+    void *value;
+    for (size_t at = 0; map_next(&self->open, &at, &key, &value);) {
+        const open_forward_t *forward = value;
+        if (forward->host_port)
+            text_addf(&lines, "%d %s %s\n", forward->host_port, forward->is_udp ? "UDP" : "TCP",
+                      key);
+    }
+    self->has_new_port = fs_replace(arena_printf(arena, "%s/" SITE_PORT_OWNERS, self->folder),
+                                    lines.at, lines.len, 0600, NULL) != ERR_OK;
+}
+
+static void take_port(port_forwards_t *self, open_forward_t *forward, int host_port) {
+    const char *key;
+    void *value;
+    for (size_t at = 0; map_next(&self->open, &at, &key, &value);) {
+        open_forward_t *other = value;
+        if (other->host_port == host_port && other->is_udp == forward->is_udp) other->host_port = 0;
+    }
+    forward->host_port = host_port;
+    self->has_new_port = true;
+}
+
+// ---- forwards -----------------------------------------------------------------------------------
 port_forwards_t *port_forwards_new(const char *folder, const char *host_address,
                                    host_paths_t paths) {
     port_forwards_t *forwards = NEW(port_forwards_t);
     *forwards = (port_forwards_t){.folder = folder, .host_address = host_address, .paths = paths};
+    read_owners(forwards);
     return forwards;
 }
 
@@ -40,44 +90,57 @@ static void close_forward(const port_forwards_t *self, open_forward_t *forward) 
 
 static void close_unwanted(port_forwards_t *self, const map_t *wanted) {
     const char *key;
-    void *forward;
-    for (size_t at = 0; map_next(&self->open, &at, &key, &forward);) {
+    void *value;
+    for (size_t at = 0; map_next(&self->open, &at, &key, &value);) {
+        open_forward_t *forward = value;
         if (map_get(wanted, key)) continue;
         close_forward(self, forward);
-        free(map_remove(&self->open, key));
+        if (!forward->host_port) free(map_remove(&self->open, key));
     }
 }
 
-// A forward keeps its port when its address changes.
-static const open_forward_t *open_forward(port_forwards_t *self, const port_wanted_t *wanted) {
-    open_forward_t *forward = map_get(&self->open, wanted->key);
-    if (!forward) map_put(&self->open, wanted->key, forward = NEW(open_forward_t));
-    if (forward->number && streq(forward->address, wanted->address)) return forward;
+// A port of --local-port belongs to the user's program, also while that does not listen.
+static int64_t add_forward(const port_forwards_t *self, const port_wanted_t *wanted,
+                           int host_port) {
+    if (!host_port || (!wanted->is_udp && site_access_has_port(self->paths.access, host_port)))
+        return 0;
+    return slirp_add(self->folder, &(slirp_forward_t){.is_udp = wanted->is_udp,
+                                                      .host_address = self->host_address,
+                                                      .host_port = host_port,
+                                                      .address = wanted->address,
+                                                      .port = wanted->port});
+}
+
+static void open_at_former_port(port_forwards_t *self, const port_wanted_t *wanted) {
+    open_forward_t *forward = forward_of(self, wanted->key, wanted->is_udp);
+    if (forward->number && streq(forward->address, wanted->address)) return;
     close_forward(self, forward);
     forward->address = str_dup(wanted->address);
-    slirp_forward_t request = {.is_udp = wanted->is_udp,
-                               .host_address = self->host_address,
-                               .host_port = forward->host_port,
-                               .address = wanted->address,
-                               .port = wanted->port};
-    if (request.host_port) forward->number = slirp_add(self->folder, &request);
+    forward->number = add_forward(self, wanted, forward->host_port);
+}
+
+static const open_forward_t *open_at_any_port(port_forwards_t *self, const port_wanted_t *wanted) {
+    open_forward_t *forward = map_get(&self->open, wanted->key);
     for (int attempt = 0; !forward->number; attempt++) {
-        forward->host_port = request.host_port = port_plan_host_port(wanted->port, attempt);
-        if (!request.host_port) break;
-        forward->number = slirp_add(self->folder, &request);
+        const int host_port = port_plan_host_port(wanted->port, attempt);
+        if (!host_port) break;
+        forward->number = add_forward(self, wanted, host_port);
+        if (forward->number) take_port(self, forward, host_port);
     }
     return forward;
 }
 
+// All forwards get their former ports before any of them searches for a free one.
 static void apply(port_forwards_t *self, arena_t *arena, const ports_wanted_t *wanted) {
     CLEANUP(map_done) map_t keys = {0};
     for (size_t i = 0; i < wanted->len; i++) map_put(&keys, wanted->at[i].key, &keys);
     close_unwanted(self, &keys);
+    for (size_t i = 0; i < wanted->len; i++) open_at_former_port(self, &wanted->at[i]);
     const char **cells = ARENA_ARRAY(arena, const char *, COLUMNS *(wanted->len + 1));
     const char **row =
         memcpy(cells, (const char *[]){"ADDRESS", "PORT", "OF"}, COLUMNS * sizeof *cells);
     for (const port_wanted_t *port = wanted->at; port < wanted->at + wanted->len; port++) {
-        const open_forward_t *forward = open_forward(self, port);
+        const open_forward_t *forward = open_at_any_port(self, port);
         row += COLUMNS;
         row[0] = forward->number
                      ? arena_printf(arena, "%s:%d", self->host_address, forward->host_port)
@@ -85,6 +148,7 @@ static void apply(port_forwards_t *self, arena_t *arena, const ports_wanted_t *w
         row[1] = arena_printf(arena, "%d/%s", port->port, port->is_udp ? "UDP" : "TCP");
         row[2] = port->what;
     }
+    if (self->has_new_port) write_owners(self, arena);
     text_t table = {.arena = arena};
     table_print_cells(cells, wanted->len + 1, COLUMNS, NULL, &table);
     (void)!fs_replace_unsynced(arena_printf(arena, "%s/" SITE_PORTS, self->folder), table.at,

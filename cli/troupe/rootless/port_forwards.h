@@ -1,4 +1,6 @@
 // port_forwards - keeps the forwards of a site equal to its Services, Ingresses and pods.
+//
+// A forward keeps its port on the computer, also after it was closed and across a stop.
 #pragma once
 #include "cli/troupe/rootless/host_paths.h"
 

@@ -53,6 +53,12 @@ err_t site_access_add_folder(site_access_t *self, arena_t *arena, const char *pa
     return ERR_OK;
 }
 
+bool site_access_has_port(const site_access_t *self, int port) {
+    for (size_t i = 0; i < self->ports_len; i++)
+        if (self->ports[i] == port) return true;
+    return false;
+}
+
 err_t site_access_add_port(site_access_t *self, const char *port, why_t *why) {
     int64_t number;
     if (!number_parse(port, 1, UINT16_MAX, &number))
@@ -60,8 +66,7 @@ err_t site_access_add_port(site_access_t *self, const char *port, why_t *why) {
     if (gateway_api_is_reserved_port(number) || number == HTTP_PORT || number == HTTPS_PORT)
         return why_set(why, ERR_USAGE, "--local-port %s: the nodes need that port themselves",
                        port);
-    for (size_t i = 0; i < self->ports_len; i++)
-        if (self->ports[i] == number) return ERR_OK;
+    if (site_access_has_port(self, (int)number)) return ERR_OK;
     if (self->ports_len == SITE_ACCESS_MAX)
         return why_set(why, ERR_USAGE, "at most %d local ports can be given", SITE_ACCESS_MAX);
     self->ports[self->ports_len++] = (int)number;

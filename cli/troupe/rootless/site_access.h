@@ -15,6 +15,7 @@ typedef struct {
 err_t site_access_add_folder(site_access_t *self, arena_t *arena, const char *path,
                              why_t *why) MUST_USE;
 err_t site_access_add_port(site_access_t *self, const char *port, why_t *why) MUST_USE;
+bool site_access_has_port(const site_access_t *self, int port);
 // Returns true if a user could mean this path of the computer, but a machine has its own. `shared`
 // is the list of machine_root_enter. Pure.
 bool site_access_hides(const site_access_t *self, const char *shared, const char *path);

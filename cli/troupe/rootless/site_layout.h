@@ -14,8 +14,9 @@
 
 #define SITE_MACHINES         "machines"
 #define SITE_IMAGES           "images"
-#define SITE_PORTS            "ports" // the text of `troupe dev ports`
-#define SITE_LOCAL            "local" // the sockets of port_relay.h
+#define SITE_PORTS            "ports"       // the text of `troupe dev ports`
+#define SITE_PORT_OWNERS      "port-owners" // which forward has had which port; kept at a stop
+#define SITE_LOCAL            "local"       // the sockets of port_relay.h
 #define SITE_SLIRP            "slirp.sock"
 
 // In a machine.
