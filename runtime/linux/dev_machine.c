@@ -46,12 +46,13 @@ bool dev_machine_lacks_cgroups(void) { return dev_machine_is() && lacks_cgroups;
 
 int64_t dev_machine_last_id(void) { return dev_machine_is() ? last_id : 0; }
 
-err_t dev_machine_order(const char *fault, const char *machine, int64_t for_ms, why_t *why) {
+err_t dev_machine_order(const char *fault, const char *machine, int64_t for_ms, const char *id,
+                        why_t *why) {
     if (!dev_machine_is())
         return why_set(why, ERR_UNSUPPORTED, "only machines of `troupe dev --containers` have %s",
                        fault);
     CLEANUP(close_fdp) int fd = open(DEV_MACHINE_ORDERS, O_WRONLY | O_NONBLOCK | O_CLOEXEC);
-    if (fd < 0 || dprintf(fd, "%s %s %lld\n", fault, machine, (long long)for_ms) < 0)
+    if (fd < 0 || dprintf(fd, "%s %s %lld %s\n", fault, machine, (long long)for_ms, id) < 0)
         return why_errno(why, errno, DEV_MACHINE_ORDERS);
     return ERR_OK;
 }

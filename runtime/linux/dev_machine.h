@@ -26,6 +26,7 @@ bool dev_machine_shows(const char *path); // it is in one of them. Pure
 bool dev_machine_is(void);
 bool dev_machine_lacks_cgroups(void);
 int64_t dev_machine_last_id(void); // the highest user id of its user namespace
-// Asks for a fault of a whole machine, by a line "FAULT MACHINE MILLISECONDS". It does not block.
-err_t dev_machine_order(const char *fault, const char *machine, int64_t for_ms,
+// Asks for a fault of a whole machine, by a line "FAULT MACHINE MILLISECONDS ID". It does not
+// block. The fault "start" ends the one with that ID; in a line without an ID, it ends all.
+err_t dev_machine_order(const char *fault, const char *machine, int64_t for_ms, const char *id,
                         why_t *why) MUST_USE;

@@ -246,7 +246,7 @@ static err_t order_machine(const Actor__FaultRule *rule, const char *fault, uint
                            why_t *why) {
     if (!has_prefix(or_empty(rule->target), "node/") || !rule->for_ms)
         return why_set(why, ERR_BAD_REQUEST, "%s needs a node and a duration", fault);
-    return dev_machine_order(fault, rule->target + strlen("node/"), for_ms, why);
+    return dev_machine_order(fault, rule->target + strlen("node/"), for_ms, or_empty(rule->name), why);
 }
 
 static void undone(void *arg, const Actor__FaultRule *rule) {

@@ -305,6 +305,7 @@ err_t site_run(const site_options_t *o, why_t *why) {
     if (o->is_disposable(o->folder))
         (void)!tree_remove(path_of(&s, SITE_MACHINES), TREE_MOUNTS_STAY, NULL);
     netlink_destroy(&s.machines.netlink);
+    vec_done(&s.machines.faults);
     arena_done(&s.arena);
     return err;
 }

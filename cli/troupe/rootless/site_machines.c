@@ -3,7 +3,9 @@
 #include "cli/troupe/rootless/site_cgroup.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/base/str_list.h"
 #include "runtime/format/number.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/linux/netlink_device.h"
@@ -13,6 +15,7 @@
 #include <sched.h>
 #include <signal.h>
 #include <sys/file.h>
+#include <sys/param.h>
 #include <sys/pidfd.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
@@ -23,6 +26,7 @@ enum {
     NAMESPACES = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWUTS | CLONE_NEWIPC,
     WORDS_MAX = 24,
     RETRY_MS = 1000,
+    FAULTS_MAX = 4096,
     STOP_MS = 60 * 1000, // more than shutdownGracePeriod
 };
 
@@ -126,7 +130,7 @@ void site_machines_reap(site_machines_t *all, size_t index) {
     close_fdp(&machine->socket_fd);
     close_fdp(&machine->lock_fd);
     if (all->cgroup) site_cgroup_remove(all->cgroup, site_machine_name(&arena, index));
-    if (!machine->fault_until_ms) machine->fault_until_ms = clock_monotonic_ms() + RETRY_MS;
+    if (!machine->is_stopping) machine->retry_ms = clock_monotonic_ms() + RETRY_MS;
 }
 
 void site_machines_stop_all(site_machines_t *all, int cancel_fd) {
@@ -146,51 +150,80 @@ void site_machines_cut_all(site_machines_t *all) {
 }
 
 // ---- faults -------------------------------------------------------------------------------------
-static void begin_fault(site_machines_t *all, const char *name, site_machine_t *machine,
-                        const char *fault, int64_t for_ms) {
-    why_t why;
-    if (streq(fault, "start") && !machine->fault_until_ms) return;
-    log_info("site", "%s: %s", name, fault);
-    machine->fault_until_ms = clock_monotonic_ms() + for_ms;
-    if (streq(fault, "unplug") && machine->pidfd >= 0) {
-        if (netlink_attach_device(all->netlink, name, "", &why)) log_warn("site", "%s", why.text);
-    } else if (streq(fault, "stop") || streq(fault, "power-off")) {
-        machine->is_stopping = true;
-        pidfd_send_signal(machine->pidfd, streq(fault, "stop") ? SIGTERM : SIGKILL, NULL, 0);
+static void begin_fault(site_machines_t *all, const char *action, site_fault_t fault) {
+    site_machine_t *machine = &all->at[fault.machine];
+    fault.unplugs = streq(action, "unplug");
+    if (all->faults.len == FAULTS_MAX) {
+        log_warn("site", "%s is ignored: %d faults are on", action, FAULTS_MAX);
+        return;
     }
+    vec_push(&all->faults, fault);
+    if (fault.unplugs) return;
+    machine->is_stopping = true;
+    pidfd_send_signal(machine->pidfd, streq(action, "stop") ? SIGTERM : SIGKILL, NULL, 0);
+}
+
+// The id 0 means all faults of the machine.
+static void end_faults_of(site_machines_t *all, size_t index, uint64_t id) {
+    for (size_t i = all->faults.len; i-- > 0;)
+        if (all->faults.at[i].machine == index && (!id || all->faults.at[i].id == id))
+            vec_swap_remove(&all->faults, i);
 }
 
 void site_machines_obey(site_machines_t *all, char *line) {
+    static const char *const actions[] = {"stop", "power-off", "unplug", NULL};
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *fault = strsep(&line, " "), *target = strsep(&line, " ");
+    const char *action = strsep(&line, " "), *target = strsep(&line, " ");
     int64_t for_ms;
-    if (!number_parse(line, 0, INT32_MAX, &for_ms)) return;
+    if (!number_parse(strsep(&line, " "), 0, INT32_MAX, &for_ms)) return;
+    const uint64_t id = is_empty(line) ? 0 : hash_fnv64a(line, strlen(line));
     for (size_t i = 0; i < all->len; i++) {
-        const char *name = site_machine_name(&arena, i);
-        if (streq(target, name)) begin_fault(all, name, &all->at[i], fault, for_ms);
+        if (!streq(target, site_machine_name(&arena, i))) continue;
+        log_info("site", "%s: %s", target, action);
+        if (streq(action, "start"))
+            end_faults_of(all, i, id);
+        else if (str_list_ended_has(actions, action))
+            begin_fault(
+                all, action,
+                (site_fault_t){.machine = i, .id = id, .until_ms = clock_monotonic_ms() + for_ms});
     }
 }
 
-static err_t end_fault(site_machines_t *all, size_t index, why_t *why) {
+static bool has_fault(const site_machines_t *all, size_t index, bool unplugs) {
+    for (size_t i = 0; i < all->faults.len; i++)
+        if (all->faults.at[i].machine == index && all->faults.at[i].unplugs == unplugs) return true;
+    return false;
+}
+
+static err_t follow_faults(site_machines_t *all, size_t index, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     site_machine_t *machine = &all->at[index];
-    machine->fault_until_ms = 0;
-    if (machine->pidfd < 0) return site_machines_reboot(all, index, why);
-    return netlink_attach_device(all->netlink, site_machine_name(&arena, index), SITE_BRIDGE, why);
+    const bool is_unplugged = has_fault(all, index, true);
+    if (machine->pidfd < 0 && has_fault(all, index, false)) return ERR_OK;
+    err_t err = machine->pidfd < 0 ? site_machines_reboot(all, index, why) : ERR_OK;
+    if (err || machine->is_unplugged == is_unplugged) return err;
+    err = netlink_attach_device(all->netlink, site_machine_name(&arena, index),
+                                is_unplugged ? "" : SITE_BRIDGE, why);
+    if (!err) machine->is_unplugged = is_unplugged;
+    return err;
 }
 
 int64_t site_machines_end_faults(site_machines_t *all) {
+    const int64_t now_ms = clock_monotonic_ms();
     int64_t next_ms = INT64_MAX;
+    for (size_t i = all->faults.len; i-- > 0;)
+        if (all->faults.at[i].until_ms <= now_ms)
+            vec_swap_remove(&all->faults, i);
+        else
+            next_ms = MIN(next_ms, all->faults.at[i].until_ms);
     for (size_t i = 0; i < all->len; i++) {
         site_machine_t *machine = &all->at[i];
         why_t why;
-        if (!machine->fault_until_ms || (machine->is_stopping && machine->pidfd >= 0)) continue;
-        if (machine->fault_until_ms <= clock_monotonic_ms() && end_fault(all, i, &why)) {
+        if (machine->retry_ms <= now_ms && follow_faults(all, i, &why)) {
             log_error("site", "%s", why.text);
-            machine->fault_until_ms = clock_monotonic_ms() + RETRY_MS;
+            machine->retry_ms = now_ms + RETRY_MS;
         }
-        if (machine->fault_until_ms && machine->fault_until_ms < next_ms)
-            next_ms = machine->fault_until_ms;
+        if (machine->retry_ms > now_ms) next_ms = MIN(next_ms, machine->retry_ms);
     }
     return next_ms;
 }
@@ -199,7 +232,7 @@ int64_t site_machines_end_faults(site_machines_t *all) {
 static const char *state_of(const site_machine_t *machine) {
     if (machine->pidfd < 0) return "off";
     if (machine->is_stopping) return "stopping";
-    if (machine->fault_until_ms) return "unplugged";
+    if (machine->is_unplugged) return "unplugged";
     return machine->socket_fd >= 0 ? "booting" : "up";
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 #include "cli/troupe/rootless/site_access.h"
 #include "cli/troupe/rootless/site_layout.h"
+#include "runtime/base/vec.h"
 #include "runtime/linux/netlink.h"
 #include <sys/types.h>
 
@@ -11,10 +12,18 @@ typedef struct {
     int pidfd;     // of its first process; -1: it is off
     int socket_fd; // see machine_init_t; -1: its boot has ended
     int lock_fd;   // of the file with its pid
-    bool is_stopping;
-    int64_t fault_until_ms; // 0: it has no fault
-    int64_t down_ms;        // when it was last seen not to be up
+    bool is_stopping, is_unplugged;
+    int64_t retry_ms; // after a failure, it does not boot before this time
+    int64_t down_ms;  // when it was last seen not to be up
 } site_machine_t;
+
+// Faults may overlap. A machine stays off, or unplugged, until the last such fault has ended.
+typedef struct {
+    size_t machine;
+    uint64_t id;  // the hash of its ID
+    bool unplugs; // else it keeps the machine off
+    int64_t until_ms;
+} site_fault_t;
 
 typedef struct {
     const char *folder, *cgroup; // cgroup NULL: none is delegated
@@ -24,6 +33,7 @@ typedef struct {
     netlink_t *netlink;
     site_machine_t at[SITE_MACHINES_MAX];
     size_t len, masters;
+    VEC(site_fault_t) faults; // owned
 } site_machines_t;
 
 // Starts a machine that is off. It runs `troupe` with these words, which end with NULL.
@@ -43,5 +53,6 @@ void site_machines_publish(site_machines_t *all);
 
 // Carries out a line of dev_machine_order.
 void site_machines_obey(site_machines_t *all, char *line);
-// Ends the faults whose time is over. Returns when the next one ends; INT64_MAX: none does.
+// Ends the faults whose time is over, and boots, plugs and unplugs machines as the others demand.
+// Returns when to call it again; INT64_MAX: only after an order, or when a machine has ended.
 int64_t site_machines_end_faults(site_machines_t *all);
