@@ -70,16 +70,15 @@ const char *ctl_config_file(const ctl_t *ctl) {
     return is_empty(file) ? NULL : file;
 }
 
-client_t *ctl_client(ctl_t *ctl) {
-    if (ctl->client) return ctl->client;
+err_t ctl_connect(ctl_t *ctl, why_t *why) {
+    if (ctl->client) return ERR_OK;
     const flags_t *o = &ctl->o;
     int64_t timeout_ms = TIMEOUT_DEFAULT_MS;
     if (o->request_timeout &&
-        (!parse_duration_ms(o->request_timeout, &timeout_ms) || timeout_ms <= 0)) {
-        refuse("invalid --request-timeout \"%s\": want a duration such as 10s or 1m",
-               o->request_timeout);
-        return NULL;
-    }
+        (!parse_duration_ms(o->request_timeout, &timeout_ms) || timeout_ms <= 0))
+        return why_set(why, ERR_USAGE,
+                       "invalid --request-timeout \"%s\": want a duration such as 10s or 1m",
+                       o->request_timeout);
     client_options_t options = {.socket = ctl_socket(ctl),
                                 .config = ctl_config_file(ctl),
                                 .server = o->server,
@@ -88,12 +87,14 @@ client_t *ctl_client(ctl_t *ctl) {
                                 .timeout_ms = timeout_ms};
     if (!o->socket && !o->server && !options.config && is_empty(getenv("TROUPE_SOCKET")))
         dev_shell_warn("troupectl");
+    return client_new(&options, &ctl->client, why);
+}
+
+client_t *ctl_client(ctl_t *ctl) {
     why_t why;
-    if (client_new(&options, &ctl->client, &why)) {
-        refuse("%s", why.text);
-        return NULL;
-    }
-    return ctl->client;
+    if (!ctl_connect(ctl, &why)) return ctl->client;
+    refuse("%s", why.text);
+    return NULL;
 }
 
 bool ctl_is_dry(const ctl_t *ctl) { return ctl->o.dry_run && !streq(ctl->o.dry_run, "none"); }

@@ -45,6 +45,7 @@ int refuse_file_failure(const char *file, const failure_t *failure);
 // ---- asking ------------------------------------------------------------------------------------
 // The connection; on failure it has said why and returns NULL.
 client_t *ctl_client(ctl_t *ctl);
+err_t ctl_connect(ctl_t *ctl, why_t *why) MUST_USE; // The same, but it prints nothing.
 bool ctl_is_dry(const ctl_t *ctl);          // --dry-run
 const char *ctl_dry_note(const ctl_t *ctl); // " (dry run)", " (server dry run)" or ""
 // --namespace, else what `config set-context` saved, else "default".

@@ -178,6 +178,9 @@ static int inject(ctl_t *ctl, Actor__FaultRule__Kind kind) {
     if (ctl->words.len > 1 && has_prefix(ctl->words.at[1], EXPERIMENT_PODS))
         return chaos_pods_inject(ctl, &rule, ctl->words.at + 1, ctl->words.len - 1);
     if (lacks_masters(ctl) && switch_directly(ctl, &rule)) return 0;
+    why_t why;
+    const err_t err = ctl_connect(ctl, &why); // A master may be on while its Troupe has died.
+    if (err) return err == ERR_UNAVAILABLE && switch_directly(ctl, &rule) ? 0 : refuse("%s", why.text);
     Actor__ListActors list = {PROTOBUF_C_MESSAGE_INIT(&actor__list_actors__descriptor)};
     void *actors, *answer;
     failure_t failure;
@@ -185,7 +188,6 @@ static int inject(ctl_t *ctl, Actor__FaultRule__Kind kind) {
         return refuse_failure(&failure);
     fault_wish_t wish = {&rule, NULL, ctl->words.len - 1};
     Chaos__Inject order;
-    why_t why;
     if (targets_find_leaders(&ctl->arena, actors, ctl->words.at + 1, wish.targets_len,
                              &wish.targets, &why) ||
         targets_resolve(&ctl->arena, actors, &wish, &order, &why))

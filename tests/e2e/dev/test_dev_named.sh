@@ -70,7 +70,7 @@ done
 ip netns exec "$LAB-h1" python3 "$here/tests/e2e/image_server.py" 127.0.0.1 5001 "$here/build/images/busybox.tar" 64 2> /dev/null & JOBS+=($!)
 for port in 5002 5003; do ip netns exec "$LAB-h1" python3 -m http.server -b 127.0.0.1 -d other $port > /dev/null 2>&1 & JOBS+=($!); done
 cluster=shop
-check "a cluster with containers starts" dev --containers --nodes=2 --name shop --mount src/ --mount src/absolute --local-port 5001 --local-port 5002
+check "a cluster with containers starts" dev --containers --nodes=2 --name shop --mount src/ --mount src/absolute --local-port 5001 --local-port 5002 --local-port 5004
 check "a mounted link leads to its folder on a node" shows linked at troupe dev shell node-1 -- cat "$PWD/src/absolute/file"
 check_empty "all its machines have their label" ctl get nodes -l '!troupe.io/dev-machine' -o name
 ctl apply -f - > /dev/null << END
@@ -98,6 +98,12 @@ check "the pod reaches a chosen port by the fixed name" shows served ctl exec p 
 check "and no other one" shows refused ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5003/file
 soon "a host port is forwarded" fetch 7000
 soon "an Ingress too" fetch 8080
+balance() { ctl expose pod p --name="$1" --type=LoadBalancer --port="$2" --target-port=80 > /dev/null; } # NAME PORT
+port_of() { at troupe dev ports | grep "service default/$1, load balancer"; }                          # NAME
+balance local 5004
+soon "a Service leaves a port of --local-port free" shows ':13004 ' port_of local
+# Both want the port 8081, and a list has them in the other order.
+balance old 8081; await 90 port_of old; balance new 81; await 90 port_of new
 soon "whose actors are ready" shows '^ingress/node-2 +ingress +ready' ctl get actors
 run() { # NAME FIELD
     ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {$2, containers: [{name: c, image: busybox, command: [sleep, '9999']}]}}"
@@ -119,6 +125,20 @@ at troupe dev shell node-2 -- sh -c 'parent=$(cat /run/troupe/troupe.pid); kill 
 await 30 prints_no_line '^kubelet/node-2' ctl get actors
 check "a machine whose Troupe has died can be rebooted" ctl chaos power-off node/node-2 --for=1s
 soon "and returns" shows kept ctl exec p -- cat /v/file
+at troupe dev shell node-1 -- sh -c 'parent=$(cat /run/troupe/troupe.pid); kill -KILL "$parent" $(pgrep -P "$parent" -f actor-process)'
+check "so can the only master" ctl chaos power-off node/node-1 --for=1s
+await 90 ctl exec p -- true
+state() { grep "^node-2 worker $1" "$CACHE/clusters/shop/states"; }
+ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: overlap}, spec: {duration: 10m, faults: [
+    {name: long, action: unplug, targets: [node/node-2], for: 10m}, {name: short, action: unplug, targets: [node/node-2], for: 100ms}]}}'
+await 90 ctl wait experiment/overlap --for=jsonpath='{.status.faults[1].outcome}'=Made --timeout=5s
+await 30 prints_no_line '^x-overlap-2' ctl chaos list
+check "the end of a short fault leaves a longer one on" state unplugged
+ctl chaos power-off node/node-2 --for=1s > /dev/null
+await 30 state off; await 30 prints_no_line '^node-2 worker off' cat "$CACHE/clusters/shop/states"
+check "also after a boot" state unplugged
+ctl delete experiment overlap > /dev/null
+soon "until that one is cleared" state up
 before=$(on h1 pgrep -x slirp4netns)
 on h1 kill -KILL "$before"
 await 30 shows '^[0-9]+$' sh -c "nsenter -t ${INIT_PID[h1]} -p -m pgrep -x slirp4netns | grep -vx $before"
@@ -136,6 +156,7 @@ check "with all its processes" has_no_process
 check "it starts" dev start shop
 soon "its frozen pod had time to end, and has its claim and its image" shows 'keptstopped' ctl exec p -- sh -c 'cat /v/file /v/end | tr -d "\n"'
 soon "its folder and its ports" fetch 30080
+soon "which lead to the same Services" shows ':8081 ' port_of old
 dev stop shop > /dev/null &
 await 30 test -e "$CACHE/clusters/shop/stopping"
 check "a start waits for a stop" dev start shop
