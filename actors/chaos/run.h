@@ -29,16 +29,16 @@ typedef enum {
 
 // One fault on one component.
 typedef struct {
-    size_t number;                // of its strike in the schedule, from 1
+    size_t number;                // This is the place of its strike in the schedule, from 1.
     char *name, *action, *target; // owned
     char *process;                // owned; that was given the order; NULL: all were
     char *watched;                // owned; the address whose death and return tell; NULL: none
     char *message;                // owned; what went wrong setting it; NULL: nothing
     char *early_end;              // owned; how it has ended with a pod; NULL: it has not
-    const char *holdings;         // of a lasting fault of a pod (pod_holdings.h); the arena's
+    const char *holdings;         // A pod's lasting fault needs these (pod_holdings.h); the arena's.
     blob_t *order;                // owned; its strike's Inject, until sent; NULL: another has it.
                                   // For a pod it holds its PodExec, or for a kill its UID and a NUL.
-    uint64_t stream;              // of a pod's order
+    uint64_t stream;              // This stream carries the order for a pod.
     int64_t at_ms, for_ms;        // after the start; how long it lasts
     int64_t set_ms, end_ms;       // on the actor's clock
     int64_t detected_ms, recovered_ms; // after it was set (lasting: ended); -1: not yet
@@ -54,7 +54,7 @@ typedef struct {
     char *node;                        // owned; the one node that it is on; NULL: none, or several
     char *leader;                      // owned; an actor that led its role when it was hit; or NULL
     uint64_t epoch;                    // … and with which epoch
-    char *owner_uid;                   // owned; of a pod's owner; NULL: none is followed
+    char *owner_uid;                   // owned; it names the pod's owner; NULL: none is followed
     char *owner_key;                   // owned; NULL: that owner is not of the group apps
     int64_t owner_pods;                // the sound pods that it had before
 } hit_t;
@@ -104,10 +104,11 @@ void run_resume(run_t *r, const Experiments__ExperimentStatus *was, int64_t now_
 // Fills the rule of the strike with this index. It lasts until the end of the duration at most.
 // False: its action is no fault.
 bool run_rule(const run_t *r, arena_t *arena, size_t strike, Actor__FaultRule *ret_rule);
-// Of the strike that is next. `rule`: what is done to the target; NULL: nothing can be.
+// Adds a hit for the next strike. `rule` says what is done to the target; NULL: nothing can be.
 hit_t *run_announce(run_t *r, const Actor__FaultRule *rule, const char *target, int64_t now_ms);
-void hit_find_signs(hit_t *hit, const Actor__ActorInfos *actors); // of a lasting one
-void run_set(run_t *r, hit_t *hit, int64_t now_ms);               // its time begins
+// Records the leader and the node that a lasting fault hits, which show its effect.
+void hit_find_signs(hit_t *hit, const Actor__ActorInfos *actors);
+void run_set(run_t *r, hit_t *hit, int64_t now_ms); // Starts the hit's time.
 void run_drop_announced(run_t *r);
 // The order of the strike that begins with this hit was answered; or it failed, and why.
 void run_answered(run_t *r, size_t first, const char *lost);

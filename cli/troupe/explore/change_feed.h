@@ -11,7 +11,7 @@ typedef struct {
     run_record_t *run;
     size_t ending_pods;  // the number of pods that are being deleted now
     size_t held_objects; // the number of objects whose deletion waits for a finalizer
-    int64_t revision;    // of the last change that has come
+    int64_t revision;    // The last change that has come has this revision.
     // Private.
     map_t last; // key -> object_facts_t: a write that leaves these equal is no change
     client_stream_t *stream;

@@ -19,7 +19,7 @@ typedef struct {
     size_t machines, masters;
     bool has_run;                              // the folder has the machines of an earlier run
     bool (*is_disposable)(const char *folder); // asked at the end
-    const char *host_address;                  // of the forwarded ports
+    const char *host_address;                  // The forwarded ports listen on it.
     int api_port;                              // on 127.0.0.1
     int status_fd;                             // gets "ready" (child_status.h)
 } site_options_t;

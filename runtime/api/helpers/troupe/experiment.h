@@ -14,7 +14,7 @@
 #define EXPERIMENT_RESTARTED "Restarted"
 
 enum {
-    EXPERIMENT_FOR_DEFAULT_MS = 5000, // of a fault that lasts
+    EXPERIMENT_FOR_DEFAULT_MS = 5000, // A fault without `for` lasts so long.
     EXPERIMENT_STRIKES_MAX = 256,
 };
 
