@@ -93,10 +93,15 @@ static size_t read_authorities(gateway_api_planner_t *p, gateway_api_policy_t *p
 
 // Returns the bytes of its authorities, or 0.
 static size_t read_policy(gateway_api_planner_t *p, gateway_api_policy_t *policy) {
+    static const char *const known[] = {"targetRefs", "validation", "options", NULL};
+    static const char *const of_validation[] = {"caCertificateRefs", "hostname", "subjectAltNames",
+                                                "wellKnownCACertificates", NULL};
     size_t bytes = 0;
     const node_t *validation = node_get(policy->spec, "validation");
     gateway_api_fault_t *refusal = &policy->result.refusal;
-    if (gateway_api_first(validation, "subjectAltNames") ||
+    gateway_api_check_fields(p, refusal, "Invalid", policy->spec, known);
+    gateway_api_check_fields(p, refusal, "Invalid", validation, of_validation);
+    if (refusal->reason || gateway_api_first(validation, "subjectAltNames") ||
         *gateway_api_text(validation, "wellKnownCACertificates", "") ||
         gateway_api_has_members(policy->spec, "options"))
         gateway_api_fail(p, refusal, "Invalid",

@@ -78,6 +78,10 @@ bool gateway_api_fail(gateway_api_planner_t *p, gateway_api_fault_t *fault, cons
                       const char *format, ...) PRINTF_LIKE(4, 5);
 void gateway_api_fail_share(gateway_api_planner_t *p, gateway_api_fault_t *fault,
                             const share_item_t *item);
+// Sets the fault if the map has a field that is not in the list, which ends with NULL. Other
+// versions of the definitions have fields that restrict access.
+void gateway_api_check_fields(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                              const char *reason, const node_t *map, const char *const *known);
 // Returns the key of the object that the reference names, or NULL if no ReferenceGrant allows it.
 const char *gateway_api_resolve(gateway_api_planner_t *p, const gateway_api_object_t *from,
                                 const node_t *reference, const char *kind,

@@ -131,6 +131,11 @@ static void read_claim(gateway_api_planner_t *p, gateway_api_listener_t *l, cons
 }
 
 static void read_settings(gateway_api_planner_t *p, gateway_api_listener_t *l, const node_t *spec) {
+    static const char *const known[] = {"name", "hostname",      "port", "protocol",
+                                        "tls",  "allowedRoutes", NULL};
+    static const char *const of_tls[] = {"mode", "certificateRefs", "options", NULL};
+    gateway_api_check_fields(p, &l->refusal, "UnsupportedValue", spec, known);
+    gateway_api_check_fields(p, &l->refusal, "UnsupportedValue", node_get(spec, "tls"), of_tls);
     if (l->mode == GATEWAY_API_MODE_HTTPS && !terminates(spec))
         gateway_api_fail(p, &l->refusal, "UnsupportedProtocol", "HTTPS needs tls.mode Terminate");
     if (gateway_api_has_members(node_get(spec, "tls"), "options"))

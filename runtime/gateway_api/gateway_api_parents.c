@@ -31,6 +31,9 @@ static void add_classes(gateway_api_planner_t *p) {
 
 // Returns false if the Gateway is of another controller.
 static bool read_gateway(gateway_api_planner_t *p, gateway_api_parent_t *gateway) {
+    static const char *const known[] = {
+        "gatewayClassName", "listeners", "addresses", "infrastructure",
+        "allowedListeners", "tls",       NULL};
     const node_t *spec = gateway->spec;
     for (size_t i = 0; i < p->plan.classes.len; i++) {
         const gateway_api_result_t *class = &p->plan.classes.at[i];
@@ -40,6 +43,7 @@ static bool read_gateway(gateway_api_planner_t *p, gateway_api_parent_t *gateway
     }
     if (!gateway->gateway) return false;
     gateway->is_admitted = true;
+    gateway_api_check_fields(p, &gateway->refusal, "Invalid", spec, known);
     if (node_get(node_get(spec, "infrastructure"), "parametersRef"))
         gateway_api_fail(p, &gateway->refusal, "InvalidParameters",
                          "Troupe has no parameters; remove infrastructure.parametersRef");

@@ -1,6 +1,7 @@
 #include "runtime/api/check.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/helpers/volumes.h"
+#include "runtime/base/str_list.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
 
 // ---- reading ------------------------------------------------------------------------------------
@@ -95,6 +96,14 @@ void gateway_api_fail_share(gateway_api_planner_t *p, gateway_api_fault_t *fault
     gateway_api_fail(p, fault, SHARE_EVENT_REASON,
                      "namespace %s exceeds its share of the nodes' %llu %s", item->namespace_name,
                      (unsigned long long)item->exceeded->max, item->exceeded->what);
+}
+
+void gateway_api_check_fields(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                              const char *reason, const node_t *map, const char *const *known) {
+    for (const node_t *one = map && map->type == NODE_MAP ? map->first : NULL; one; one = one->next)
+        if (!str_list_ended_has(known, one->key))
+            gateway_api_fail(p, fault, reason, "Troupe does not support the field %.100s",
+                             one->key);
 }
 
 bool gateway_api_is_allowed(const gateway_api_planner_t *p, gateway_api_allowed_t allowed,

@@ -92,6 +92,7 @@ static void start_process(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t
                           pid_t running) {
     const haproxy_files_t *files = wanted->files;
     int64_t now_ms = actor_now_ms(me);
+    s->awaits_reload = running && !s->failures && now_ms < s->reload_allowed_ms;
     if (now_ms < s->reload_allowed_ms)
         return actor_timer(me, s->tag + TAG_AGAIN, s->reload_allowed_ms - now_ms);
     if (!running) stop_others(s, 0);
@@ -185,7 +186,7 @@ static void on_answer(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wa
     compare_table(s, arena, wanted->files, &d);
     haproxy_socket_close(&s->socket, me);
     uint64_t sent_hash = s->commands_hash, hash = hash_words(d.commands, strlen(d.commands));
-    s->has_answer = false;
+    s->has_answer = s->awaits_reload = false;
     s->commands_hash = 0;
     // For a moment after a reload, both processes accept on the admin socket.
     if (!d.pid || d.pid == s->replaced_pid)
@@ -219,7 +220,9 @@ bool haproxy_sync_has_work(const haproxy_sync_t *s) {
     return s->has_answer || (s->is_due && !s->is_pausing && !is_busy(s));
 }
 
-bool haproxy_sync_has_servers(const haproxy_sync_t *s) { return !s->is_due && !is_busy(s); }
+bool haproxy_sync_has_servers(const haproxy_sync_t *s) {
+    return !s->is_due && !s->awaits_reload && !is_busy(s);
+}
 
 void haproxy_sync_step(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wanted) {
     s->is_due = false;

@@ -28,6 +28,7 @@ typedef struct {
     child_t starter;
     port_wait_t ports;
     bool is_due, is_pausing, has_answer, asks_table;
+    bool awaits_reload;      // the pause between two reloads keeps an outdated process in service
     pid_t pid, replaced_pid; // 0: none
     int pid_fd;
     uint64_t commands_hash; // of the last ones sent; 0: none

@@ -37,6 +37,8 @@ static const Core__Service *rig_find_service(void *arena, const char *key) {
             "status.conditions[0].reason=SharedNodeAddresses;"
             "status.conditions[0].message=each node shares 80/TCP 443/TCP;"
             "status.conditions[1].type=troupe.io/Gateway");
+    if (streq(name, "taken-troupe"))
+        return build(arena, &core__service__descriptor, "spec.type=ClusterIP");
     if (!streq(name, "web") && !streq(name, "db")) return NULL;
     return build(arena, &core__service__descriptor,
                  arena_printf(arena,
@@ -64,23 +66,19 @@ static const char *rig_find_bundle(void *arg, const char *key) {
     return has_suffix(key, "/good") ? "PEM" : pem.at;
 }
 
-// Takes `has_pool`, `is_partial`, `services` and `published` from `more`.
-static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_api_view_t more) {
+// Fills in the view's lists and functions. A given `find_service` stays.
+static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_api_view_t view) {
     nodes_t all;
     why_t why;
     cr_assert_eq(node_parse_yaml(arena, yaml, strlen(yaml), SIZE_MAX, SIZE_MAX, &all, &why), ERR_OK,
                  "%s", why.text);
-    gateway_api_view_t view = {.is_on = true,
-                               .has_pool = more.has_pool,
-                               .is_partial = more.is_partial,
-                               .services = more.services,
-                               .published = more.published,
-                               .find_service = rig_find_service,
-                               .find_namespace = rig_find_namespace,
-                               .secret_problem = rig_secret_problem,
-                               .find_bundle = rig_find_bundle,
-                               .service_problem = rig_service_problem,
-                               .arg = arena};
+    view.is_on = true;
+    if (!view.find_service) view.find_service = rig_find_service;
+    view.find_namespace = rig_find_namespace;
+    view.secret_problem = rig_secret_problem;
+    view.find_bundle = rig_find_bundle;
+    view.service_problem = rig_service_problem;
+    view.arg = arena;
     for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
         const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, all.len + 1);
         view.lists[k].at = at;
@@ -100,6 +98,6 @@ static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_
     return gateway_api_plan(arena, &view);
 }
 
-static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {
+[[maybe_unused]] static gateway_api_plan_t rig_plan(arena_t *arena, const char *yaml) {
     return rig_plan_of(arena, yaml, (gateway_api_view_t){});
 }

@@ -316,15 +316,20 @@ Test(gateway_api_plan, a_route_reports_the_hosts_that_an_older_gateway_takes)
     ASSERT_NO_LEAKS();
 }
 
+static const char *claims_of(arena_t *arena, const char *yaml, const char *before) {
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t plan = rig_plan_of(arena, yaml, (gateway_api_view_t){.claims = before});
+    return gateway_api_print_claims(arena, &plan);
+}
+
 // Returns the names of the owners. The ConfigMap has the claims of the plan `before`.
 static const char *owners_after(arena_t *arena, const char *before, const char *yaml) {
-    CLEANUP(gateway_api_plan_done) gateway_api_plan_t first = rig_plan(arena, before);
-    const char *fields = arena_printf(arena, "data[" GATEWAY_API_CLAIMS "]=%s",
-                                      gateway_api_print_claims(arena, &first));
-    text_t names = {.arena = arena};
+    const char *fields =
+        arena_printf(arena, "data[" GATEWAY_API_CLAIMS "]=%s", claims_of(arena, before, ""));
     const gateway_api_view_t view = {.published =
                                          build(arena, &core__config_map__descriptor, fields)};
     CLEANUP(gateway_api_plan_done) gateway_api_plan_t plan = rig_plan_of(arena, yaml, view);
+    text_t names = {.arena = arena};
     for (size_t i = 0; i < plan.owners.len; i++) text_add(&names, plan.owners.at[i]->name);
     return text_str(&names);
 }
@@ -339,6 +344,12 @@ Test(gateway_api_plan, an_edit_of_an_older_gateway_takes_nothing_from_a_running_
     cr_expect_str_eq(
         owners_after(&arena, named, BOTH(LISTENER("s", "hostname: b.x"), "hostname: b.x")), "ab");
     cr_expect_str_eq(owners_after(&arena, wide, BOTH(LISTENER("n", "hostname: '*.x'"), "")), "ab");
+    const char *const later = BOTH(LISTENER("w", ""), "hostname: b.x");
+    CLEANUP(gateway_api_plan_done)
+    gateway_api_plan_t settled = rig_plan_of(
+        &arena, later,
+        (gateway_api_view_t){.claims = claims_of(&arena, later, claims_of(&arena, named, ""))});
+    cr_expect_eq(settled.owners.len, 3, "both stay when both are incumbents");
     cr_expect_str_eq(owners_after(&arena, WEB, BOTH(LISTENER("w", ""), "hostname: b.x")), "wa");
 }
 

@@ -14,6 +14,8 @@ typedef struct {
     const char *route_ns, *route_host;     // NULL: there is no route; it has no hostname
     const char *ingress_ns, *ingress_host; // NULL: "d"; "a.x"
     const char *tls_host;                  // NULL: the Ingress has no `tls` entry
+    bool redirects, is_fence;              // the rule
+    bool has_second;                       // namespace "f" has a rule for the host, too
     bool has_secret;                       // that entry is usable
     const char *default_names;             // NULL: there is no default certificate
 } shared_hosts_scene_t;
@@ -49,8 +51,15 @@ static shared_hosts_t divide(arena_t *arena, shared_hosts_scene_t s) {
     CLEANUP(ingress_plan_done)
     ingress_plan_t plan = {.gateways = &gateways, .default_names = s.default_names};
     vec_push(&plan.served, ingress);
-    vec_push(&plan.routes, ((ingress_route_t){.host = s.ingress_host ? s.ingress_host : "a.x",
-                                              .ingress = ingress}));
+    const char *host = s.ingress_host ? s.ingress_host : "a.x";
+    if (s.is_fence)
+        vec_push(&plan.fences, ((ingress_fence_t){.host = host, .ingress = ingress}));
+    else
+        vec_push(&plan.routes,
+                 ((ingress_route_t){.host = host, .ingress = ingress, .redirects = s.redirects}));
+    const Networking__Ingress *second =
+        build(arena, &networking__ingress__descriptor, "metadata.namespace=f; metadata.name=i");
+    if (s.has_second) vec_push(&plan.routes, ((ingress_route_t){.host = host, .ingress = second}));
     if (s.has_secret)
         vec_push(&plan.certificates,
                  ((ingress_certificate_t){.host = s.tls_host, .ingress = ingress}));
@@ -95,6 +104,9 @@ Test(shared_hosts, an_ingress_gives_a_name_only_to_its_own_namespace)
     EXPECT_OWNER("a.x", "listener", NAMED(PASSTHROUGH, "e"), .ingress_ns = "e");
     EXPECT_OWNER("a.x", "listener", NAMED(PASSTHROUGH, "d"), .default_names = "a.x ");
     EXPECT_OWNER("a.x", "listener", NAMED(TERMINATE, "e"));
+    EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, "d"), .has_second = true);
+    EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, "d"), .ingress_ns = "e",
+                 .is_fence = true);
     EXPECT_OWNER("a.x", "ingress, loses TLS", .protocol = PASSTHROUGH, .listener_host = "*.x",
                  .route_ns = "e", .route_host = "a.x");
     EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(TERMINATE, "d"), .ingress_ns = "e");
@@ -105,6 +117,9 @@ Test(shared_hosts, an_ingress_gives_a_name_only_to_its_own_namespace)
 
 Test(shared_hosts, an_ingress_that_asks_for_tls_gives_no_name_away)
 {
+    EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, "d"), .redirects = true);
+    EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, "d"), .ingress_host = "b.x",
+                 .tls_host = "a.x", .has_secret = true);
     EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, "d"), .tls_host = "a.x");
     EXPECT_OWNER("a.x", "ingress, loses TLS", NAMED(PASSTHROUGH, "d"), .tls_host = "*.x",
                  .has_secret = true);
