@@ -113,7 +113,11 @@ static void place_on_nodes(gateway_api_planner_t *p, gateway_api_listener_t *l, 
         const Meta__Condition *state = load_balancer_condition(service);
         l->is_open =
             load_balancer_shares_port(service, load_balancer_port_name(&p->scratch, l->port, ""));
-        if (!l->is_open && state) l->closed_cause = or_empty(state->message);
+        if (!l->is_open && state)
+            l->closed_cause =
+                arena_printf(p->arena,
+                             "Service %s lacks this port: %s; see the events of the Gateway",
+                             l->parent->gateway->service_name, or_empty(state->message));
     }
     if (l->parent->gateway->is_forbidden) return;
     add_rows(p, l, "*", keys);

@@ -155,15 +155,14 @@ static void ask(haproxy_sync_t *s, actor_t *me, const haproxy_wanted_t *wanted,
     s->asks_table = wanted->files->table;
     if (s->asks_table)
         commands = arena_printf(arena, "%sshow map %s/" HAPROXY_TABLE ";", commands, s->folder);
+    why_t why; // `problem` may still have the cause of a failed start, for the owner
     err_t err =
         haproxy_socket_ask(&s->socket, me, arena_printf(arena, "%s/" HAPROXY_SOCKET, s->folder),
-                           arena_printf(arena, "%s" HAPROXY_QUERY "\n", commands), &s->problem);
-    if (!err)
-        actor_timer(me, s->tag + TAG_ANSWER, ANSWER_TIMEOUT_MS);
-    else if (err == ERR_NOT_FOUND)
-        start_process(s, me, wanted, 0);
-    else
-        fail(s, me, "HAProxyFailed");
+                           arena_printf(arena, "%s" HAPROXY_QUERY "\n", commands), &why);
+    if (!err) return actor_timer(me, s->tag + TAG_ANSWER, ANSWER_TIMEOUT_MS);
+    if (err == ERR_NOT_FOUND) return start_process(s, me, wanted, 0);
+    s->problem = why;
+    fail(s, me, "HAProxyFailed");
 }
 
 // Rows may name backends that only the wanted version has, and that need their servers first.

@@ -286,6 +286,10 @@ check "so does an Ingress" is '^(ingress )?newer$' certificates_until newer http
 name_secret gateway/web /spec/listeners/2/tls/certificateRefs/0/name missing
 check "a missing Secret leaves the other one in use" is '^(next )?second$' certificates_until second https://shop/
 name_secret gateway/web /spec/listeners/2/tls/certificateRefs/0/name listener
+await 15 is CN=listener subject https://shop/
+echo broken > "$(grep -l '^# default/second$' "$WORK"/w1/run/ingress/certificates/*.pem)"
+on w1 kill -9 "$(haproxy_pid)"
+check "HAProxy starts without a certificate that it refuses" until_true 30 is CN=listener subject https://second/
 ctl patch service web-troupe -p '{"metadata":{"ownerReferences":null}}' > /dev/null
 soon "a Service without an owner is adopted" '^web$' ctl get service web-troupe -o jsonpath='{.metadata.ownerReferences[*].name}'
 
