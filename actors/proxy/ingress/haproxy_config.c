@@ -500,6 +500,8 @@ static void add_gateway_sockets(text_t *out, const haproxy_host_t *host,
 // After a reload the old process still holds idle connections, but its servers are no longer
 // updated. So it passes their last requests on to the new process, by the socket "successor".
 // Clients of HTTP/2 get a GOAWAY frame instead.
+//
+// HAProxy 2.6 passes an upgrade to HTTP/2 on. The requests in that tunnel would meet no rule.
 static void add_listeners(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     text_add(out, "frontend ingress\n");
     add_binds(out, host, plan, &port_is_direct);
@@ -511,6 +513,7 @@ static void add_listeners(text_t *out, const haproxy_host_t *host, const ingress
     add_forwarded(out, &host->settings, plan->gateways);
     text_add(
         out,
+        "  http-request del-header Upgrade if { req.hdr(upgrade) -i -m beg h2 }\n"
         "  http-response set-header Server troupe unless { res.hdr(server) -m found }\n"
         "  http-request set-var(req.route) str(successor) if { stopping } { fc_http_major 1 }\n");
 }

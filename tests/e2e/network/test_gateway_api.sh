@@ -40,7 +40,7 @@ data:
     server {
       listen 8001; listen 8002; listen 8443 ssl;
       ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key;
-      return 200 '$server_port $request_uri a=$http_x_a for=$http_x_forwarded_for $http_x_forwarded_proto:$http_x_forwarded_port$http_x_troupe_place';
+      return 200 '$server_port $request_uri a=$http_x_a for=$http_x_forwarded_for $http_x_forwarded_proto:$http_x_forwarded_port$http_x_troupe_place$http_upgrade';
     }
 ---
 apiVersion: v1
@@ -88,6 +88,9 @@ soon "and keeps its certificate" CN=ingress subject https://old/
 check "the listener keeps its own" is CN=listener subject https://shop/
 check "and chooses among its certificates by name" is CN=second subject https://second/
 check "the Ingress is not on the other ports" is ' 404$' fetch http://old:8080/
+upgrade() { fetch -H 'Connection: Upgrade' -H "Upgrade: $1" "http://$2/"; } # PROTOCOLS HOST
+check "an upgrade reaches the pod" is ':80other 200$' upgrade other shop
+for host in shop old; do check "but none to HTTP/2, which would pass all rules ($host)" is ':80 200$' upgrade 'other, H2C' $host; done
 check "a client cannot choose its port" is ' 404$' fetch -H 'X-Troupe-Place: *:80|' http://old:8080/
 check "loopback has the ports of the web only" is '^000$' on w1 curl -s --noproxy '*' --max-time "$(limit_s 5)" -w '%{http_code}' http://127.0.0.1:9000/
 put Gateway thief 'gatewayClassName: troupe, listeners: [{name: tls, port: 443, protocol: TLS, hostname: bare, tls: {mode: Passthrough}}]'
