@@ -10,6 +10,7 @@
 // A strike is announced in the status first and made when that is written: it may take this very
 // actor with it, and its successor must neither forget nor repeat it.
 #include "actors/chaos/chaos_actor.h"
+#include "actors/chaos/client_route.h"
 #include "actors/chaos/run.h"
 #include "actors/chaos/verdict.h"
 #include "actors/chaos/witness.h"
@@ -31,6 +32,7 @@ enum {
     TAG_EXPERIMENTS,
     TAG_PODS,
     TAG_NODES,
+    TAG_SERVICES,
     TAG_DEPLOYMENTS,
     TAG_SETS,
     TAG_STATEFUL_SETS,
@@ -60,7 +62,7 @@ typedef struct {
     election_t election;
     catch_up_t catch_up;            // with what a predecessor wrote
     informers_t experiments, world; // world: while a run is under way
-    informer_t *nodes;
+    informer_t *nodes, *services;
     workloads_t workloads;
     run_t *run;    // owned
     uint64_t runs; // so many were begun here
@@ -151,6 +153,8 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
         if (!streq(check->type, "HTTP")) continue;
         *ret_what = arena_printf(actor_arena(self->me), "%s does not answer%s", check->address,
                                  is_loopback(&r->addresses[i].monitor) ? LOOPBACK_HINT : "");
+        if (r->addresses[i].closed)
+            *ret_what = arena_printf(actor_arena(self->me), "%s: %s", *ret_what, r->addresses[i].closed);
         if (!run_is_answering(r, i)) return false;
         if (r->addresses[i].answered_ms < as_of_ms) as_of_ms = r->addresses[i].answered_ms;
     }
@@ -158,11 +162,31 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
     return true;
 }
 
+static url_route_t plan_route(const chaos_t *self, const url_monitor_t *monitor) {
+    arena_t *arena = actor_arena(self->me);
+    const records_t services = informer_all(self->services), nodes = informer_all(self->nodes),
+                    pods = informer_all(self->workloads.pods);
+    const client_route_view_t view = {.master = actor_name(self->me),
+                                      .services = records_objects(arena, services),
+                                      .services_len = services.len,
+                                      .nodes = records_objects(arena, nodes),
+                                      .nodes_len = nodes.len,
+                                      .pods = records_objects(arena, pods),
+                                      .pods_len = pods.len,
+                                      .hits = self->run->hits.at,
+                                      .hits_len = self->run->given,
+                                      .now_ms = actor_now_ms(self->me)};
+    const url_route_t direct = url_monitor_direct_route(monitor);
+    return client_route_plan(&view, direct.ip, direct.port);
+}
+
+// A route needs the caches. The time without requests counts as failed.
 static void request_addresses(chaos_t *self) {
     run_t *r = self->run;
     for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) {
         url_monitor_t *monitor = &r->addresses[i].monitor;
-        if (monitor->ip) url_monitor_step(monitor, self->me);
+        if (monitor->ip && world_is_synced(self))
+            url_monitor_step(monitor, self->me, plan_route(self, monitor));
         for (url_result_t result; url_monitor_next(monitor, &result);) run_requested(r, i, &result);
     }
 }
@@ -577,6 +601,7 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
     self->status_phase = RUN_OVER;
     self->workloads.pods = follow(self, "", "Pod", TAG_PODS);
     self->nodes = follow(self, "", "Node", TAG_NODES);
+    self->services = follow(self, "", "Service", TAG_SERVICES);
     self->workloads.deployments = follow(self, "apps", "Deployment", TAG_DEPLOYMENTS);
     self->workloads.sets = follow(self, "apps", "ReplicaSet", TAG_SETS);
     self->workloads.stateful_sets = follow(self, "apps", "StatefulSet", TAG_STATEFUL_SETS);

@@ -453,6 +453,7 @@ void run_error(run_t *r, const char *source, const char *message) {
 void run_requested(run_t *r, size_t check, const url_result_t *result) {
     run_address_t *address = &r->addresses[check];
     address->sent_ms = result->began_ms;
+    address->closed = result->closed;
     if (result->is_answered) address->answered_ms = result->began_ms;
     if (r->phase == RUN_PREPARE && address->monitor.needs_success && result->is_whole &&
         url_result_is_redirect(result))
@@ -469,7 +470,9 @@ void run_requested(run_t *r, size_t check, const url_result_t *result) {
     CLEANUP(arena_done) arena_t scratch = {0};
     address->error_ms = result->began_ms;
     run_error(r, r->spec->spec->steadystate[check]->address,
-              result->is_whole ? arena_printf(&scratch, "status %d", result->code) : "no answer");
+              result->closed     ? result->closed
+              : result->is_whole ? arena_printf(&scratch, "status %d", result->code)
+                                 : "no answer");
 }
 
 bool run_is_answering(const run_t *r, size_t check) {

@@ -59,7 +59,7 @@ err_t ui_url_set(actor_t *me, const char *url, why_t *why) {
 
 static void on_timer(actor_t *me, uint64_t id) {
     if (!url_of(me)->is_on) return;
-    url_monitor_step(&url_of(me)->monitor, me);
+    url_monitor_step(&url_of(me)->monitor, me, url_monitor_direct_route(&url_of(me)->monitor));
     actor_timer(me, module_tag(MODULE_URL, TIMER_STEP), URL_MONITOR_EVERY_MS);
 }
 

@@ -1,5 +1,4 @@
 #include "runtime/client/chaos/url_monitor.h"
-#include "runtime/format/ip.h"
 
 enum { CODE_CLIENT_ERROR = 400, CODE_SERVER_ERROR = 500 };
 
@@ -36,17 +35,21 @@ static void finish(url_monitor_t *self, actor_t *me, url_request_t *r) {
     close_request(r, me);
 }
 
+url_route_t url_monitor_direct_route(const url_monitor_t *self) {
+    return (url_route_t){.ip = ip_parse(self->ip),
+                         .port = (uint16_t)strtol(self->address.url.port, NULL, 10)};
+}
+
 // The certificate is not checked: the question is whether the service answers.
-static void begin(url_monitor_t *self, actor_t *me) {
+static void begin(url_monitor_t *self, actor_t *me, url_route_t route) {
     url_request_t *r = request_at(self, self->len++);
     struct sockaddr_storage to;
-    const uint16_t port = (uint16_t)strtol(self->address.url.port, NULL, 10);
-    const socklen_t len = ip_to_sockaddr(ip_parse(self->ip), port, &to);
+    const socklen_t len = route.closed ? 0 : ip_to_sockaddr(route.ip, route.port, &to);
     CLEANUP(text_done) text_t head = TEXT_HEAP;
     tls_client_t *tls = NULL;
     why_t why;
     *r = (url_request_t){.fd = len ? http_socket_connect((const struct sockaddr *)&to, len) : -1,
-                         .result.began_ms = actor_now_ms(me)};
+                         .result = {.began_ms = actor_now_ms(me), .closed = route.closed}};
     if (r->fd < 0 || (self->address.has_tls && tls_client_new(NULL, &tls, &why)))
         return finish(self, me, r);
     if (tls) tls_client_set_name(tls, self->host);
@@ -57,7 +60,7 @@ static void begin(url_monitor_t *self, actor_t *me) {
     actor_watch_fd(me, r->fd, http_client_events(&r->http));
 }
 
-void url_monitor_step(url_monitor_t *self, actor_t *me) {
+void url_monitor_step(url_monitor_t *self, actor_t *me, url_route_t route) {
     const int64_t now_ms = actor_now_ms(me);
     if (!self->requests) self->requests = mem_new(URL_MONITOR_REQUESTS * sizeof *self->requests);
     for (size_t i = 0; i < self->len; i++) {
@@ -67,7 +70,7 @@ void url_monitor_step(url_monitor_t *self, actor_t *me) {
     }
     if (now_ms < self->next_ms || self->len == URL_MONITOR_REQUESTS) return;
     self->next_ms = now_ms + URL_MONITOR_EVERY_MS;
-    begin(self, me);
+    begin(self, me, route);
 }
 
 void url_monitor_on_fd(url_monitor_t *self, actor_t *me, int fd) {

@@ -6,6 +6,7 @@
 #pragma once
 #include "runtime/actor/kit.h"
 #include "runtime/api/helpers/troupe/experiment.h"
+#include "runtime/format/ip.h"
 #include "runtime/net/http_client.h"
 
 enum {
@@ -17,7 +18,14 @@ enum {
 };
 
 typedef struct {
+    ip_t ip;
+    uint16_t port;
+    const char *closed; // why a request fails without being sent; static. NULL: it is sent
+} url_route_t;
+
+typedef struct {
     int64_t began_ms, ended_ms;
+    const char *closed;                        // as in its route
     int code;                                  // 0: there was no answer
     bool is_whole;                             // the body has ended, in time for the timeout
     bool is_answered;                          // also with a good code: see `needs_success`
@@ -45,8 +53,10 @@ typedef struct {
 
 static inline bool url_result_is_redirect(const url_result_t *r) { return r->code / 100 == 3; }
 
-// Starts a request if one is due, and ends those that have timed out. Call it every 50 to 100 ms.
-void url_monitor_step(url_monitor_t *self, actor_t *me);
+url_route_t url_monitor_direct_route(const url_monitor_t *self);
+// Starts a request on the route if one is due, and ends those that have timed out. Call it every 50
+// to 100 ms.
+void url_monitor_step(url_monitor_t *self, actor_t *me, url_route_t route);
 void url_monitor_on_fd(url_monitor_t *self, actor_t *me, int fd); // ignores those of others
 // Returns false if the oldest request has no result yet.
 bool url_monitor_next(url_monitor_t *self, url_result_t *ret_result);

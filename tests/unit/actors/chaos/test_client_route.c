@@ -1,0 +1,91 @@
+// The way by which a master requests the URL of an Experiment.
+#include "actors/chaos/client_route.h"
+#include "support/build.h"
+#include "support/leaks.h"
+
+#define SERVICE \
+    "metadata.name=web; metadata.namespace=a; spec.selector.app=web; spec.ports[0].port=80; "
+#define PORT   "spec.ports[0].nodePort=30080; "
+#define LISTED "status.loadBalancer.ingress[0].ip=10.0.0.240; "
+#define LOCAL  "spec.externalTrafficPolicy=Local; "
+#define GRANT(reason, message)                                                             \
+    "status.conditions[0].type=troupe.io/LoadBalancer; status.conditions[0].status=True; " \
+    "status.conditions[0].reason=" reason "; status.conditions[0].message=" message
+#define ANNOUNCED_BY(node) LISTED GRANT("Announced", "announced by node " node)
+
+typedef struct {
+    const char *service, *ip;
+    uint16_t port;
+    const char *unplugged; // a target, or NULL
+    const char *pod_node;  // of the Service's ready pod
+    const char *wanted;
+} route_case_t;
+
+static const void *node_of(arena_t *arena, const char *name, const char *ip) {
+    return build(arena, node_kind.type,
+                 arena_printf(arena,
+                              "metadata.name=%s; status.addresses[0].type=InternalIP; "
+                              "status.addresses[0].address=%s",
+                              name, ip));
+}
+
+static const char *plan(arena_t *arena, const route_case_t *c, int64_t now_ms) {
+    const Core__Node *nodes[] = {node_of(arena, "m", "10.0.0.1"), node_of(arena, "w", "10.0.0.2")};
+    const Core__Service *service = (const void *)build(arena, service_kind.type, c->service);
+    const Core__Pod *pod = (const void *)build(
+        arena, pod_kind.type,
+        arena_printf(arena,
+                     "metadata.namespace=a; metadata.labels.app=web; spec.nodeName=%s; "
+                     "status.conditions[0].type=Ready; status.conditions[0].status=True",
+                     c->pod_node));
+    const hit_t hit = {.target = arena_strdup(arena, or_empty(c->unplugged)),
+                       .is_of_machine = true,
+                       .end_ms = 100};
+    const client_route_view_t view = {.master = "m",
+                                      .services = &service,
+                                      .services_len = 1,
+                                      .nodes = nodes,
+                                      .nodes_len = 2,
+                                      .pods = &pod,
+                                      .pods_len = 1,
+                                      .hits = &hit,
+                                      .hits_len = c->unplugged != NULL,
+                                      .now_ms = now_ms};
+    const url_route_t route = client_route_plan(&view, ip_parse(c->ip), c->port);
+    return route.closed ? "closed" : ip_with_port(arena, ip_print(arena, route.ip), route.port);
+}
+
+Test(client_route, a_request_enters_where_a_client_does)
+{
+    static const route_case_t cases[] = {
+        {SERVICE PORT ANNOUNCED_BY("w"), "10.0.0.240", 80, NULL, "m", "10.0.0.2:30080"},
+        {SERVICE PORT ANNOUNCED_BY("w"), "10.0.0.240", 81, NULL, "m", "10.0.0.240:81"},
+        {SERVICE PORT ANNOUNCED_BY("m"), "10.0.0.240", 80, "node/w", "m", "10.0.0.240:80"},
+        {SERVICE PORT "spec.externalIPs[0]=10.0.0.2", "10.0.0.2", 80, NULL, "m", "10.0.0.2:30080"},
+        {SERVICE PORT, "10.96.0.7", 80, "node/w", "m", "10.96.0.7:80"},
+        {SERVICE PORT LOCAL, "10.0.0.1", 30080, NULL, "m", "10.0.0.1:30080"},
+        {SERVICE PORT LOCAL, "10.0.0.2", 30080, NULL, "w", "10.0.0.2:30080"},
+        {SERVICE LISTED "metadata.labels.service.kubernetes.io/service-proxy-name=x", "10.0.0.240",
+         80, "node/w", "m", "10.0.0.240:80"},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++)
+        cr_expect_str_eq(plan(&arena, &cases[i], 0), cases[i].wanted, "case %zu", i);
+}
+
+Test(client_route, a_shortcut_is_closed_while_a_client_may_fail)
+{
+    static const route_case_t cases[] = {
+        {SERVICE PORT, "10.96.0.7", 80, "node/m", "m", "10.96.0.7:80"},
+        {SERVICE ANNOUNCED_BY("w"), "10.0.0.240", 80, "node/w", "m", "10.0.0.240:80"},
+        {SERVICE PORT LISTED, "10.0.0.240", 80, "node/w", "m", "10.0.0.240:80"},
+        {SERVICE PORT LOCAL, "10.0.0.1", 30080, NULL, "w", "closed"},
+        {SERVICE PORT LOCAL ANNOUNCED_BY("m"), "10.0.0.240", 80, NULL, "w", "closed"},
+        {SERVICE PORT LOCAL GRANT("NodeAddresses", "x"), "10.0.0.1", 80, NULL, "w", "closed"},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++) {
+        cr_expect_str_eq(plan(&arena, &cases[i], 99), "closed", "case %zu", i);
+        cr_expect_str_eq(plan(&arena, &cases[i], 100), cases[i].wanted, "case %zu, later", i);
+    }
+}
