@@ -8,6 +8,8 @@
 typedef struct {
     faults_t *faults;     // owned; its next life gets them again
     faults_t *unheard;    // owned; pauses that were cleared, which the paused process cannot hear
+    faults_t *of_pods;    // owned; those of its last report. Its kubelet keeps them over a restart
+    faults_t *cleared;    // owned; faults of pods that were cleared, until a report lacks them
     char *host;           // owned; "": not heard of yet
     uint64_t incarnation; // its life that knows of them all; 0: none yet
 } told_t;
@@ -21,6 +23,8 @@ typedef struct {
 static void told_free(told_t *t) {
     faults_destroy(&t->faults);
     faults_destroy(&t->unheard);
+    faults_destroy(&t->of_pods);
+    faults_destroy(&t->cleared);
     free(t->host);
     free(t);
 }
@@ -36,6 +40,12 @@ static Actor__Faults left(actor_t *me, faults_t *faults) {
     return on;
 }
 
+static const Actor__FaultRule *find_rule(const Actor__Faults *on, const char *name) {
+    for (size_t i = 0; i < on->n_rules; i++)
+        if (streq(on->rules[i]->name, name)) return on->rules[i];
+    return NULL;
+}
+
 static void forget_the_over(actor_t *me) {
     lasting_t *s = module_state(me, MODULE_LASTING);
     size_t at = 0;
@@ -43,7 +53,9 @@ static void forget_the_over(actor_t *me) {
     void *value;
     while (map_next(&s->told, &at, &system, &value)) {
         told_t *told = value;
-        if (left(me, told->faults).n_rules || left(me, told->unheard).n_rules) continue;
+        if (left(me, told->faults).n_rules || left(me, told->unheard).n_rules ||
+            left(me, told->of_pods).n_rules || left(me, told->cleared).n_rules)
+            continue;
         actor_demonitor(me, system);
         map_remove(&s->told, system);
         told_free(told);
@@ -54,16 +66,22 @@ static void note(actor_t *me, const char *system, Actor__FaultRule *const *rules
                  uint64_t incarnation) {
     lasting_t *s = module_state(me, MODULE_LASTING);
     for (size_t i = 0; i < len; i++) {
-        if (!outlasts(rules[i])) continue;
+        const bool is_of_pod = rules[i]->kind == ACTOR__FAULT_RULE__KIND__POD;
+        if (!is_of_pod && !outlasts(rules[i])) continue;
         told_t *told = map_get(&s->told, system);
         if (!told) {
             told = NEW(told_t);
-            *told = (told_t){faults_new(), faults_new(), str_dup(or_empty(rules[i]->host)),
-                             incarnation};
+            *told = (told_t){.faults = faults_new(),
+                             .unheard = faults_new(),
+                             .of_pods = faults_new(),
+                             .cleared = faults_new(),
+                             .host = str_dup(or_empty(rules[i]->host)),
+                             .incarnation = incarnation};
             map_put(&s->told, system, told);
         }
         // One too many is refused by the process as well.
-        if (faults_set(told->faults, rules[i], actor_now_us(me))) actor_monitor(me, system);
+        if (faults_set(is_of_pod ? told->of_pods : told->faults, rules[i], actor_now_us(me)))
+            actor_monitor(me, system);
     }
 }
 
@@ -156,6 +174,22 @@ static void clear_outdated(actor_t *me, const char *system, const Actor__Faults 
     if (clear.n_names) actor_tell(me, system, &clear.base);
 }
 
+// A node that was out of reach has missed the order. An Experiment that is made anew repeats the
+// names of its faults, but their holdings have the revisions of the pods.
+static void clear_again(actor_t *me, const char *system, told_t *told, const Actor__Faults *on) {
+    const Actor__Faults cleared = left(me, told->cleared);
+    Actor__ClearFaults clear = ACTOR__CLEAR_FAULTS__INIT;
+    clear.names = ARENA_ARRAY(actor_arena(me), const char *, cleared.n_rules + 1);
+    for (size_t i = 0; i < cleared.n_rules; i++) {
+        const Actor__FaultRule *was = cleared.rules[i], *is = find_rule(on, was->name);
+        if (is && streq(or_empty(is->holdings), or_empty(was->holdings)))
+            clear.names[clear.n_names++] = was->name;
+        else
+            faults_clear(told->cleared, was->name, NULL, NULL);
+    }
+    if (clear.n_names) actor_tell(me, system, &clear.base);
+}
+
 void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *on) {
     if (((const server_t *)actor_state(me))->first_objects_done) clear_outdated(me, msg->from, on);
     if (!msg->principal && ((const server_t *)actor_state(me))->args.restarts_when_cut_off)
@@ -169,6 +203,8 @@ void lasting_on_report(actor_t *me, const message_t *msg, const Actor__Faults *o
     if (told) {
         faults_clear(told->faults, NULL, NULL, NULL);
         faults_clear(told->unheard, NULL, NULL, NULL);
+        faults_clear(told->of_pods, NULL, NULL, NULL);
+        clear_again(me, msg->from, told, on);
     }
     note(me, msg->from, on->rules, on->n_rules, msg->from_incarnation);
     forget_the_over(me);
@@ -179,27 +215,32 @@ static void collect(void *arg, const char *address, const char *process) {
     vec_push((names_t *)arg, str_dup(address));
 }
 
-static bool has_rule(const Actor__Faults *on, const char *name) {
-    for (size_t i = 0; i < on->n_rules; i++)
-        if (streq(on->rules[i]->name, name)) return true;
-    return false;
+// Returns the rules that it has taken out, with the time that they had left.
+static Actor__Faults take_cleared(actor_t *me, faults_t *faults, const Actor__ClearFaults *clear) {
+    const Actor__Faults before = left(me, faults);
+    for (size_t i = 0; i < clear->n_names; i++) faults_clear(faults, clear->names[i], NULL, NULL);
+    if (!clear->n_names) faults_clear(faults, NULL, NULL, NULL);
+    const Actor__Faults after = left(me, faults);
+    Actor__Faults taken = before;
+    taken.n_rules = 0;
+    for (size_t i = 0; i < before.n_rules; i++)
+        if (!find_rule(&after, before.rules[i]->name)) taken.rules[taken.n_rules++] = before.rules[i];
+    return taken;
 }
 
 // A paused process receives no messages: its pause stays listed until it ends.
 static void clear_told(actor_t *me, const char *system, told_t *told,
                        const Actor__ClearFaults *clear) {
-    Actor__Faults before = left(me, told->faults);
-    for (size_t i = 0; i < clear->n_names; i++)
-        faults_clear(told->faults, clear->names[i], NULL, NULL);
-    if (!clear->n_names) faults_clear(told->faults, NULL, NULL, NULL);
-    Actor__Faults after = left(me, told->faults);
+    const Actor__Faults taken = take_cleared(me, told->faults, clear),
+                        of_pods = take_cleared(me, told->of_pods, clear);
     const char *itself = arena_printf(actor_arena(me), "process/%s", system + strlen(SYSTEM));
-    for (size_t i = 0; i < before.n_rules; i++) {
-        const Actor__FaultRule *rule = before.rules[i];
-        if (rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE && streq(rule->target, itself) &&
-            !has_rule(&after, rule->name))
+    for (size_t i = 0; i < taken.n_rules; i++) {
+        const Actor__FaultRule *rule = taken.rules[i];
+        if (rule->kind == ACTOR__FAULT_RULE__KIND__PAUSE && streq(rule->target, itself))
             faults_set(told->unheard, rule, actor_now_us(me));
     }
+    for (size_t i = 0; i < of_pods.n_rules; i++)
+        faults_set(told->cleared, of_pods.rules[i], actor_now_us(me));
 }
 
 void lasting_on_clear(actor_t *me, const message_t *msg, const Actor__ClearFaults *clear) {
