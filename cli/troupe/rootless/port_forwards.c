@@ -11,8 +11,8 @@ enum { FIRST_CALL_MS = 500, CALL_MS = 5000, COLUMNS = 3, OWNERS_MAX_BYTES = 64 <
 
 typedef struct {
     int64_t number; // 0: it is closed
-    int host_port;  // it stays while the forward is closed, until another one takes it; 0: none
-    bool is_udp;
+    int host_port;  // 0: none. It stays until the forward is unwanted and another one takes it
+    bool is_udp, is_wanted;
     char *address; // owned
 } open_forward_t;
 
@@ -62,6 +62,17 @@ static void write_owners(port_forwards_t *self, arena_t *arena) {
                                     lines.at, lines.len, 0600, NULL) != ERR_OK;
 }
 
+static bool is_reserved(const port_forwards_t *self, int host_port, bool is_udp) {
+    const char *key;
+    void *value;
+    for (size_t at = 0; map_next(&self->open, &at, &key, &value);) {
+        const open_forward_t *other = value;
+        if (other->is_wanted && other->host_port == host_port && other->is_udp == is_udp)
+            return true;
+    }
+    return false;
+}
+
 static void take_port(port_forwards_t *self, open_forward_t *forward, int host_port) {
     const char *key;
     void *value;
@@ -93,7 +104,8 @@ static void close_unwanted(port_forwards_t *self, const map_t *wanted) {
     void *value;
     for (size_t at = 0; map_next(&self->open, &at, &key, &value);) {
         open_forward_t *forward = value;
-        if (map_get(wanted, key)) continue;
+        forward->is_wanted = map_get(wanted, key);
+        if (forward->is_wanted) continue;
         close_forward(self, forward);
         if (!forward->host_port) free(map_remove(&self->open, key));
     }
@@ -115,6 +127,8 @@ static void open_at_former_port(port_forwards_t *self, const port_wanted_t *want
     open_forward_t *forward = forward_of(self, wanted->key, wanted->is_udp);
     if (forward->number && streq(forward->address, wanted->address)) return;
     close_forward(self, forward);
+    forward->is_wanted = true;
+    if (!*wanted->address) return;
     forward->address = str_dup(wanted->address);
     forward->number = add_forward(self, wanted, forward->host_port);
 }
@@ -124,6 +138,7 @@ static const open_forward_t *open_at_any_port(port_forwards_t *self, const port_
     for (int attempt = 0; !forward->number; attempt++) {
         const int host_port = port_plan_host_port(wanted->port, attempt);
         if (!host_port) break;
+        if (is_reserved(self, host_port, wanted->is_udp)) continue;
         forward->number = add_forward(self, wanted, host_port);
         if (forward->number) take_port(self, forward, host_port);
     }
@@ -140,6 +155,7 @@ static void apply(port_forwards_t *self, arena_t *arena, const ports_wanted_t *w
     const char **row =
         memcpy(cells, (const char *[]){"ADDRESS", "PORT", "OF"}, COLUMNS * sizeof *cells);
     for (const port_wanted_t *port = wanted->at; port < wanted->at + wanted->len; port++) {
+        if (!*port->address) continue;
         const open_forward_t *forward = open_at_any_port(self, port);
         row += COLUMNS;
         row[0] = forward->number
@@ -150,7 +166,7 @@ static void apply(port_forwards_t *self, arena_t *arena, const ports_wanted_t *w
     }
     if (self->has_new_port) write_owners(self, arena);
     text_t table = {.arena = arena};
-    table_print_cells(cells, wanted->len + 1, COLUMNS, NULL, &table);
+    table_print_cells(cells, (size_t)(row - cells) / COLUMNS + 1, COLUMNS, NULL, &table);
     (void)!fs_replace_unsynced(arena_printf(arena, "%s/" SITE_PORTS, self->folder), table.at,
                                table.len, 0600, NULL);
 }

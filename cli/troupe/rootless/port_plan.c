@@ -67,7 +67,7 @@ static const char *address_of(arena_t *arena, const port_view_t *view, const voi
 // ---- ports --------------------------------------------------------------------------------------
 static void add_port(arena_t *arena, ports_wanted_t *wanted, port_wanted_t port) {
     port.key = arena_printf(arena, "%s %d %d", port.what, port.port, port.is_udp);
-    if (port.port && *port.address) vec_push(wanted, port);
+    if (port.port) vec_push(wanted, port);
 }
 
 static void add_service(arena_t *arena, const port_view_t *view, const Core__Service *service,
@@ -79,11 +79,12 @@ static void add_service(arena_t *arena, const port_view_t *view, const Core__Ser
         const Core__ServicePort *port = service->spec->ports[i];
         const bool is_udp = streq(or_empty(port->protocol), "UDP");
         if (streq(or_empty(port->protocol), "SCTP")) continue;
-        add_port(arena, wanted,
-                 (port_wanted_t){.what = arena_printf(arena, "%s, load balancer", name),
-                                 .is_udp = is_udp,
-                                 .port = port->port,
-                                 .address = balancer});
+        if (streq(or_empty(service->spec->type), "LoadBalancer"))
+            add_port(arena, wanted,
+                     (port_wanted_t){.what = arena_printf(arena, "%s, load balancer", name),
+                                     .is_udp = is_udp,
+                                     .port = port->port,
+                                     .address = balancer});
         if (port->nodeport)
             add_port(arena, wanted,
                      (port_wanted_t){.what = arena_printf(arena, "%s, node port", name),
@@ -93,6 +94,25 @@ static void add_service(arena_t *arena, const port_view_t *view, const Core__Ser
     }
 }
 
+// Returns a name that stays in a rollout: that of the pod's Deployment or other owner, or its own.
+static const char *workload_of(arena_t *arena, const Core__Pod *pod) {
+    const char *owner = text_at(arena, pod, "metadata.ownerReferences[0].name");
+    const char *hash =
+        arena_printf(arena, "-%s", text_at(arena, pod, "metadata.labels.pod-template-hash"));
+    if (!*owner) return pod->metadata->name;
+    return has_suffix(owner, hash) ? arena_strndup(arena, owner, strlen(owner) - strlen(hash))
+                                   : owner;
+}
+
+static bool has_port(const ports_wanted_t *wanted, const port_wanted_t *port) {
+    for (const port_wanted_t *one = wanted->at; one < wanted->at + wanted->len; one++)
+        if (one->port == port->port && one->is_udp == port->is_udp && streq(one->what, port->what))
+            return true;
+    return false;
+}
+
+// The first pod of a workload gets the forward without a node in its name. So that forward follows
+// the workload from node to node.
 static void add_pod(arena_t *arena, const Core__Pod *pod, ports_wanted_t *wanted) {
     const char *address = text_at(arena, pod, "status.hostIP");
     if (pod_has_ended(pod) || !has_prefix(address, SITE_PREFIX)) return;
@@ -100,23 +120,39 @@ static void add_pod(arena_t *arena, const Core__Pod *pod, ports_wanted_t *wanted
         for (size_t i = 0; i < pod->spec->containers[c]->n_ports; i++) {
             const Core__ContainerPort *port = pod->spec->containers[c]->ports[i];
             if (!port->hostport || streq(or_empty(port->protocol), "SCTP")) continue;
-            add_port(arena, wanted,
-                     (port_wanted_t){.what = arena_printf(arena, "node %s, host port",
-                                                          or_empty(pod->spec->nodename)),
-                                     .is_udp = streq(or_empty(port->protocol), "UDP"),
-                                     .port = port->hostport,
-                                     .address = address});
+            port_wanted_t one = {.what = arena_printf(arena, "pods of %s/%s, host port",
+                                                      pod->metadata->namespace_,
+                                                      workload_of(arena, pod)),
+                                 .is_udp = streq(or_empty(port->protocol), "UDP"),
+                                 .port = port->hostport,
+                                 .address = address};
+            if (has_port(wanted, &one))
+                one.what = arena_printf(arena, "%s of %s", one.what, or_empty(pod->spec->nodename));
+            add_port(arena, wanted, one);
         }
+}
+
+static bool is_serving(const Core__Pod *pod) {
+    const Core__PodCondition *ready = pod_condition(pod, "Ready");
+    return !pod->metadata->deletiontimestamp && ready && streq(or_empty(ready->status), "True");
 }
 
 void port_plan(arena_t *arena, const port_view_t *view, ports_wanted_t *wanted) {
     const char *ingress = "";
     for (size_t i = 0; i < view->ingresses.len && !*ingress; i++)
         ingress = address_of(arena, view, view->ingresses.at[i], NULL);
-    add_port(arena, wanted, (port_wanted_t){.what = "ingress", .port = HTTP, .address = ingress});
-    add_port(arena, wanted, (port_wanted_t){.what = "ingress", .port = HTTPS, .address = ingress});
+    if (view->ingresses.len) {
+        add_port(arena, wanted,
+                 (port_wanted_t){.what = "ingress", .port = HTTP, .address = ingress});
+        add_port(arena, wanted,
+                 (port_wanted_t){.what = "ingress", .port = HTTPS, .address = ingress});
+    }
     for (size_t i = 0; i < view->services.len; i++)
         add_service(arena, view, (const void *)view->services.at[i], wanted);
     for (size_t i = 0; i < view->pods.len; i++)
-        add_pod(arena, (const void *)view->pods.at[i], wanted);
+        if (is_serving((const void *)view->pods.at[i]))
+            add_pod(arena, (const void *)view->pods.at[i], wanted);
+    for (size_t i = 0; i < view->pods.len; i++)
+        if (!is_serving((const void *)view->pods.at[i]))
+            add_pod(arena, (const void *)view->pods.at[i], wanted);
 }

@@ -14,7 +14,7 @@ typedef struct {
     const char *what; // "service default/web, node port"
     bool is_udp;
     int port;
-    const char *address;
+    const char *address; // "": no machine serves it now, and it keeps its port of the computer
 } port_wanted_t;
 
 typedef VEC(port_wanted_t) ports_wanted_t;

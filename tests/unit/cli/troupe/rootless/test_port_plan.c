@@ -23,6 +23,7 @@ Test(port_plan, ports_lead_to_a_machine_that_is_ready)
         build(&arena, service_kind.type,
               arena_printf(&arena,
                            "metadata.name=web; metadata.namespace=a; spec.ports[0].port=80; "
+                           "spec.type=LoadBalancer; "
                            "spec.ports[0].nodePort=30080; status.loadBalancer.ingress[0].ip=%s",
                            site_machine_address(&arena, 0)));
     ports_wanted_t wanted = {0};
@@ -39,7 +40,40 @@ Test(port_plan, ports_lead_to_a_machine_that_is_ready)
     vec_done(&wanted);
     both[1].is_up = false;
     port_plan(&arena, &view, &wanted);
-    cr_expect_eq(wanted.len, 0, "a Node may be ready only because no master is on");
+    cr_assert_eq(wanted.len, 2, "they keep their ports of the computer");
+    for (size_t i = 0; i < wanted.len; i++)
+        cr_expect_str_empty(wanted.at[i].address,
+                            "a Node may be ready only because no master is on");
+    vec_done(&wanted);
+}
+
+static ProtobufCMessage *pod_on(arena_t *arena, size_t index, const char *hash, const char *ready) {
+    return build(arena, pod_kind.type,
+                 arena_printf(arena,
+                              "metadata.name=p; metadata.namespace=a; "
+                              "metadata.labels.pod-template-hash=%s; "
+                              "metadata.ownerReferences[0].name=web-%s; spec.nodeName=%s; "
+                              "spec.containers[0].ports[0].hostPort=9000; status.hostIP=%s; "
+                              "status.conditions[0].type=Ready; status.conditions[0].status=%s",
+                              hash, hash, site_machine_name(arena, index),
+                              site_machine_address(arena, index), ready));
+}
+
+Test(port_plan, a_host_port_follows_its_workload_to_another_node)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    ports_wanted_t wanted = {0};
+    for (size_t serving = 0; serving < 2; serving++) {
+        ProtobufCMessage *pods[] = {pod_on(&arena, 0, "b4", serving ? "False" : "True"),
+                                    pod_on(&arena, 1, "c5", serving ? "True" : "False")};
+        port_plan(&arena, &(port_view_t){.pods = {pods, 2}, .machines = &(dev_switch_t){0}},
+                  &wanted);
+        cr_assert_eq(wanted.len, 2);
+        cr_expect_str_eq(wanted.at[0].key, "pods of a/web, host port 9000 0");
+        cr_expect_str_eq(wanted.at[0].address, site_machine_address(&arena, serving));
+        cr_expect_str_neq(wanted.at[1].key, wanted.at[0].key);
+        vec_done(&wanted);
+    }
 }
 
 Test(site_access, only_paths_that_a_node_lacks_are_hidden)
