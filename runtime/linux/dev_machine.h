@@ -14,7 +14,8 @@
 #define DEV_MACHINE_ORDERS      DEV_MACHINE_FOLDER "/orders"     // a FIFO; see site.h
 #define DEV_MACHINE_LABEL       "troupe.io/dev-machine"          // of its Node
 
-// Pods reach the ports of `troupe dev --local-port` there. Each machine has the address itself.
+// Pods reach the ports of `troupe dev --local-port` there. The site has the address. A machine must
+// not have it, since host ports and node ports take all its addresses.
 #define DEV_MACHINE_COMPUTER    "host.troupe.internal"
 #define DEV_MACHINE_COMPUTER_IP "198.18.0.1"
 

@@ -197,10 +197,6 @@ err_t netlink_create_wireguard(netlink_t *nl, const char *name, why_t *why) {
     return create(nl, name, "wireguard", NULL, NULL, why);
 }
 
-err_t netlink_create_bridge(netlink_t *nl, const char *name, why_t *why) {
-    return create(nl, name, "bridge", NULL, NULL, why);
-}
-
 err_t netlink_create_gateway_bridge(netlink_t *nl, const char *name, netlink_mac_t mac,
                                     why_t *why) {
     return create(nl, name, "bridge", &mac, NULL, why);

@@ -32,8 +32,7 @@ err_t netlink_add_network(netlink_t *nl, const char *name, cidr_t address, why_t
 // Unlike the routes of netlink.h it has no mark, so no actor takes it for its own.
 err_t netlink_add_default_route(netlink_t *nl, ip_t gateway, why_t *why) MUST_USE;
 
-err_t netlink_create_bridge(netlink_t *nl, const char *name, why_t *why) MUST_USE;
-// Unlike the former, this bridge keeps its MAC address when ports come and go.
+// The bridge keeps its MAC address when ports come and go.
 err_t netlink_create_gateway_bridge(netlink_t *nl, const char *name, netlink_mac_t mac,
                                     why_t *why) MUST_USE;
 // Creates a pair. The end `peer` has this MAC address, and is in the network of the process `pid`.

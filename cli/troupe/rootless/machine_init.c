@@ -103,7 +103,6 @@ static err_t raise_network(arena_t *arena, size_t index, why_t *why) {
     if (sethostname(name, strlen(name))) return why_errno(why, errno, "set the host name");
     err_t err = netlink_new(&nl, why);
     if (!err) err = netlink_attach_device(nl, "lo", "", why);
-    if (!err) err = netlink_add_local(nl, "lo:computer", "lo", DEV_MACHINE_COMPUTER_IP, why);
     if (!err) err = netlink_attach_device(nl, "eth0", "", why);
     if (!err) err = netlink_add_network(nl, "eth0", address, why);
     return err ? err : netlink_add_default_route(nl, ip_parse(SITE_GATEWAY), why);

@@ -105,7 +105,7 @@ static void accept_connection(int listener, const relay_row_t *row) {
 }
 
 static err_t start(relay_rows_t *rows, why_t *why) {
-    struct pollfd fds[2 * SITE_ACCESS_MAX];
+    struct pollfd fds[SITE_ACCESS_MAX];
     size_t len = 0;
     err_t err = ERR_OK;
     for (; !err && len < rows->len; len++) {
@@ -139,14 +139,22 @@ err_t port_relay_start_on_computer(const char *folder, const site_access_t *acce
     return start(&rows, why);
 }
 
-err_t port_relay_start_on_machine(const site_access_t *access, why_t *why) {
-    static const char *const addresses[] = {"127.0.0.1", DEV_MACHINE_COMPUTER_IP};
+static err_t start_at(const char *ip, const char *sockets, const site_access_t *access,
+                      why_t *why) {
     relay_rows_t rows = {0};
-    for (size_t i = 0; i < access->ports_len * LENGTH_OF(addresses); i++) {
-        const int port = access->ports[i / LENGTH_OF(addresses)];
-        const relay_row_t row = {.from = tcp_address(addresses[i % LENGTH_OF(addresses)], port),
-                                 .to = {unix_address(SITE_LOCAL_IN_MACHINE, port)}};
+    for (size_t i = 0; i < access->ports_len; i++) {
+        const relay_row_t row = {.from = tcp_address(ip, access->ports[i]),
+                                 .to = {unix_address(sockets, access->ports[i])}};
         vec_push(&rows, row);
     }
     return start(&rows, why);
+}
+
+err_t port_relay_start_on_site(const char *folder, const site_access_t *access, why_t *why) {
+    CLEANUP(free_charp) char *sockets = str_printf("%s/" SITE_LOCAL, folder);
+    return start_at(DEV_MACHINE_COMPUTER_IP, sockets, access, why);
+}
+
+err_t port_relay_start_on_machine(const site_access_t *access, why_t *why) {
+    return start_at("127.0.0.1", SITE_LOCAL_IN_MACHINE, access, why);
 }

@@ -3,12 +3,14 @@
 //     localhost:PORT of a node ─────┬─► FOLDER/local/PORT ─► localhost:PORT of the computer
 //     DEV_MACHINE_COMPUTER_IP:PORT ─┘   (a unix socket)
 //
-// slirp4netns can only open all of loopback or nothing. So one process in each machine and one in
-// the user's network pass the connections on. Each ends with its parent.
+// slirp4netns can only open all of loopback or nothing. So a process in each machine, in the site
+// and in the user's network passes the connections on. Each ends with its parent.
 #pragma once
 #include "cli/troupe/rootless/site_access.h"
 
-// Both start nothing without ports. Call the first one before leaving the user's namespaces.
+// All start nothing without ports. Call the first one before leaving the user's namespaces.
 err_t port_relay_start_on_computer(const char *folder, const site_access_t *access,
                                    why_t *why) MUST_USE;
+err_t port_relay_start_on_site(const char *folder, const site_access_t *access,
+                               why_t *why) MUST_USE;
 err_t port_relay_start_on_machine(const site_access_t *access, why_t *why) MUST_USE;

@@ -33,7 +33,7 @@ enum {
     PORTS_POLL_MS = 200,
     ANSWER_MS = 100,  // a machine that orders its own fault answers the user first
     SHARE_EVERY = 10, // polls
-    SLIRP_AGAIN_MS = 500,
+    RESTART_MS = 500,
     JOIN_WORDS = 5, // ADDRESS --token TOKEN --ca-hash HASH
 };
 
@@ -43,7 +43,7 @@ typedef struct {
     site_machines_t machines;
     slirp_t slirp;
     pid_t ports_pid;
-    int signal_fd, orders_fd;
+    int signal_fd, orders_fd, ports_fd; // the last is readable when `ports_pid` has exited
 } site_t;
 
 static const char *path_of(site_t *s, const char *name) {
@@ -94,14 +94,22 @@ static err_t connect_slirp(site_t *s, why_t *why) {
     return err;
 }
 
+static err_t make_bridge(netlink_t *netlink, why_t *why) {
+    const cidr_t address = {ip_parse(DEV_MACHINE_COMPUTER_IP), SITE_PREFIX_BITS};
+    const netlink_mac_t mac = {{2, 0, 0, 0, 0, 1}};
+    err_t err = netlink_create_gateway_bridge(netlink, SITE_BRIDGE, mac, why);
+    if (!err) err = netlink_attach_device(netlink, SITE_BRIDGE, "", why);
+    return err ? err : netlink_add_network(netlink, SITE_BRIDGE, address, why);
+}
+
 static err_t make_network(site_t *s, why_t *why) {
     err_t err = port_relay_start_on_computer(s->o->folder, s->o->access, why);
     if (!err) err = slirp_prepare(&s->slirp, s->o->folder, why);
     if (!err) err = user_namespace_enter(CLONE_NEWNET, why);
     if (!err) err = slirp_start(&s->slirp, why);
     if (!err) err = netlink_new(&s->machines.netlink, why);
-    if (!err) err = netlink_create_bridge(s->machines.netlink, SITE_BRIDGE, why);
-    if (!err) err = netlink_attach_device(s->machines.netlink, SITE_BRIDGE, "", why);
+    if (!err) err = make_bridge(s->machines.netlink, why);
+    if (!err) err = port_relay_start_on_site(s->o->folder, s->o->access, why);
     return err ? err : connect_slirp(s, why);
 }
 
@@ -191,6 +199,7 @@ static err_t boot_all(site_t *s, why_t *why) {
 [[noreturn]] static void keep_ports(const site_t *s, pid_t site) {
     for (size_t i = 0; i < s->machines.len; i++) close(s->machines.at[i].lock_fd);
     log_set_level(LOG_LEVEL_ERROR);
+    slirp_remove_after_first(s->o->folder); // those of a predecessor; the first is the API's
     port_forwards_t *forwards =
         port_forwards_new(s->o->folder, s->o->host_address,
                           (host_paths_t){.access = s->o->access, .shared = s->machines.shared});
@@ -207,7 +216,11 @@ static err_t start_ports(site_t *s, why_t *why) {
     s->ports_pid =
         spawn_fork(&(spawn_copy_t){.orphan_signal = SIGKILL, .name = "troupe:ports"}, why);
     if (!s->ports_pid) keep_ports(s, site);
-    return s->ports_pid < 0 ? ERR_EXHAUSTED : ERR_OK;
+    if (s->ports_pid < 0) return ERR_EXHAUSTED;
+    s->ports_fd = spawn_watch(s->ports_pid);
+    if (s->ports_fd >= 0) return ERR_OK;
+    s->ports_pid = -1;
+    return why_errno(why, errno, "watch troupe:ports");
 }
 
 // ---- running ------------------------------------------------------------------------------------
@@ -223,26 +236,36 @@ static void read_orders(site_t *s) {
         site_machines_obey(&s->machines, line);
 }
 
-static void end_child(pid_t pid) {
-    if (pid > 0 && !kill(pid, SIGKILL)) spawn_wait(pid);
+static void end_ports(site_t *s) {
+    if (s->ports_pid <= 0) return;
+    if (!kill(s->ports_pid, SIGKILL)) spawn_wait(s->ports_pid);
+    s->ports_pid = -1;
+    close_fdp(&s->ports_fd);
+}
+
+static err_t restart_ports(site_t *s, why_t *why) {
+    log_warn("site", "troupe:ports has exited, and is started again");
+    end_ports(s);
+    wait_for(RESTART_MS);
+    return start_ports(s, why);
 }
 
 static err_t restart_slirp(site_t *s, why_t *why) {
     log_warn("site", "slirp4netns has exited, and is started again");
-    end_child(s->ports_pid);
-    s->ports_pid = -1;
-    wait_for(SLIRP_AGAIN_MS);
+    end_ports(s);
+    wait_for(RESTART_MS);
     err_t err = slirp_restart(&s->slirp, why);
     if (!err) err = connect_slirp(s, why);
     return err ? err : start_ports(s, why);
 }
 
 static err_t serve(site_t *s, why_t *why) {
-    enum { SIGNALS, SLIRP, ORDERS, MACHINES };
+    enum { SIGNALS, SLIRP, PORTS, ORDERS, MACHINES };
     for (;;) {
         struct pollfd fds[MACHINES + 2 * SITE_MACHINES_MAX] = {[SIGNALS] = {s->signal_fd, POLLIN},
                                                                [SLIRP] = {s->slirp.socket_fd,
                                                                           POLLIN},
+                                                               [PORTS] = {s->ports_fd, POLLIN},
                                                                [ORDERS] = {s->orders_fd, POLLIN}};
         const int64_t wait_ms = site_machines_end_faults(&s->machines) - clock_monotonic_ms();
         site_machines_publish(&s->machines);
@@ -256,6 +279,8 @@ static err_t serve(site_t *s, why_t *why) {
                                  : 0);
         if (fds[SIGNALS].revents) return ERR_OK;
         if (fds[SLIRP].revents && restart_slirp(s, why)) return ERR_UNAVAILABLE;
+        if (!fds[SLIRP].revents && fds[PORTS].revents && restart_ports(s, why))
+            return ERR_UNAVAILABLE;
         for (size_t i = 0; i < s->machines.len; i++) {
             if (fds[MACHINES + 2 * i].revents && site_machines_end_boot(&s->machines, i, why))
                 log_error("site", "%s", why->text);
@@ -281,7 +306,8 @@ err_t site_run(const site_options_t *o, why_t *why) {
                              .access = o->access,
                              .len = o->machines,
                              .masters = o->masters},
-                .orders_fd = -1};
+                .orders_fd = -1,
+                .ports_fd = -1};
     sigset_t term;
     sigemptyset(&term);
     sigaddset(&term, SIGTERM);
@@ -297,7 +323,7 @@ err_t site_run(const site_options_t *o, why_t *why) {
     if (!err) err = start_ports(&s, why);
     if (!err) child_status_send(o->status_fd, "ready", NULL);
     if (!err) err = serve(&s, why);
-    end_child(s.ports_pid);
+    end_ports(&s);
     end_machines(&s);
     slirp_stop(&s.slirp);
     if (s.ports_pid) share_blobs(o);

@@ -10,7 +10,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-enum { ANSWER_MAX_BYTES = 4096, ANSWER_MAX_NODES = 64, ANSWER_TIMEOUT_S = 5 };
+enum { ANSWER_MAX_BYTES = 16 << 20, ANSWER_MAX_NODES = 1 << 20, ANSWER_TIMEOUT_S = 5 };
 
 // Pods must not reach what the user runs on loopback.
 [[noreturn]] static void become_slirp(const char *folder, pid_t site, int socket_fd) {
@@ -72,7 +72,7 @@ err_t slirp_restart(const slirp_t *slirp, why_t *why) {
     return slirp_start(slirp, why);
 }
 
-// Returns the member "return" of the answer; NULL: the request has failed.
+// Returns the answer; NULL: there is none.
 static const node_t *call(arena_t *arena, const char *folder, const char *request) {
     const struct timeval timeout = {.tv_sec = ANSWER_TIMEOUT_S};
     struct sockaddr_un to = {.sun_family = AF_UNIX};
@@ -86,7 +86,7 @@ static const node_t *call(arena_t *arena, const char *folder, const char *reques
         fs_read_fd(fd, SITE_SLIRP, ANSWER_MAX_BYTES, &answer, NULL) ||
         node_parse_json(arena, text_str(&answer), answer.len, ANSWER_MAX_NODES, &tree, NULL))
         return NULL;
-    return node_get(tree, "return");
+    return tree;
 }
 
 int64_t slirp_add(const char *folder, const slirp_forward_t *f) {
@@ -96,7 +96,7 @@ int64_t slirp_add(const char *folder, const slirp_forward_t *f) {
                     "{'execute':'add_hostfwd','arguments':{'proto':'%s','host_addr':'%s',"
                     "'host_port':%d,'guest_addr':'%s','guest_port':%d}}",
                     f->is_udp ? "udp" : "tcp", f->host_address, f->host_port, f->address, f->port);
-    const node_t *id = node_get(call(&arena, folder, request), "id");
+    const node_t *id = node_get(node_get(call(&arena, folder, request), "return"), "id");
     int64_t number;
     return id && node_is_int(id, &number) ? number : 0;
 }
@@ -106,4 +106,17 @@ void slirp_remove(const char *folder, int64_t number) {
     (void)call(&arena, folder,
                json_printf(&arena, "{'execute':'remove_hostfwd','arguments':{'id':%lld}}",
                            (long long)number));
+}
+
+// Unlike the other answers, the list has no member "return".
+void slirp_remove_after_first(const char *folder) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *request = json_printf(&arena, "{'execute':'list_hostfwd'}");
+    const node_t *list = node_get(call(&arena, folder, request), "entries");
+    if (!list || list->type != NODE_LIST || !list->first) return;
+    for (const node_t *one = list->first->next; one; one = one->next) {
+        int64_t number;
+        if (node_get(one, "id") && node_is_int(node_get(one, "id"), &number))
+            slirp_remove(folder, number);
+    }
 }

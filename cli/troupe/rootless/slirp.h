@@ -28,3 +28,4 @@ typedef struct {
 // Returns the number of the new forward; 0: the user cannot listen on that port.
 int64_t slirp_add(const char *folder, const slirp_forward_t *forward);
 void slirp_remove(const char *folder, int64_t number);
+void slirp_remove_after_first(const char *folder); // all forwards but the oldest

@@ -78,7 +78,7 @@ ctl apply -f - > /dev/null << END
 ---
 {apiVersion: v1, kind: Pod, metadata: {name: p, labels: {app: p}}, spec: {nodeSelector: {kubernetes.io/hostname: node-2}, terminationGracePeriodSeconds: 20,
   volumes: [{name: data, persistentVolumeClaim: {claimName: data}}, {name: src, hostPath: {path: $PWD/src}}, {name: other, hostPath: {path: $PWD/other}}],
-  containers: [{name: main, image: "localhost:5001/app:1", ports: [{containerPort: 80, hostPort: 7000}],
+  containers: [{name: main, image: "localhost:5001/app:1", ports: [{containerPort: 80, hostPort: 7000}, {containerPort: 80, hostPort: 5002}],
     command: [sh, -c, 'trap "sleep 2; echo stopped > /v/end; exit" TERM; httpd -h /src; sleep 9999 & wait'],
     volumeMounts: [{name: data, mountPath: /v}, {name: src, mountPath: /src}, {name: other, mountPath: /other}]}]}}
 ---
@@ -94,7 +94,7 @@ user ln -s ../other src/link
 ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: link}, spec: {volumes: [{name: v, hostPath: {path: $PWD/src/link}}], containers: [{name: c, image: busybox}]}}"
 soon "so does a link that leads out of a mounted one" shows "HostPathNotMounted.*$PWD/src/link" ctl get events
 ctl delete pod link --now > /dev/null
-check "the pod reaches a chosen port by the fixed name" shows served ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5002/file
+check "the pod reaches a chosen port by the fixed name, though it is also a host port" shows served ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5002/file
 check "and no other one" shows refused ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5003/file
 soon "a host port is forwarded" fetch 7000
 soon "an Ingress too" fetch 8080
@@ -104,7 +104,12 @@ balance local 5004
 soon "a Service leaves a port of --local-port free" shows ':13004 ' port_of local
 # Both want the port 8081, and a list has them in the other order.
 balance old 8081; await 90 port_of old; balance new 81; await 90 port_of new
-soon "whose actors are ready" shows '^ingress/node-2 +ingress +ready' ctl get actors
+select_for_old() { ctl patch service old -p "{\"spec\":{\"externalTrafficPolicy\":\"Local\",\"selector\":{\"app\":\"$1\"}}}" > /dev/null; } # APP
+select_for_old none; await 90 prints_no_line 'default/old, load balancer' at troupe dev ports
+ctl delete service new > /dev/null; balance newer 81; await 90 port_of newer
+select_for_old p
+soon "a Service keeps its port while it has no pod" shows ':8081 ' port_of old
+soon "the actors of the Ingress are ready" shows '^ingress/node-2 +ingress +ready' ctl get actors
 run() { # NAME FIELD
     ctl apply -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {$2, containers: [{name: c, image: busybox, command: [sleep, '9999']}]}}"
 }
@@ -143,6 +148,38 @@ before=$(on h1 pgrep -x slirp4netns)
 on h1 kill -KILL "$before"
 await 30 shows '^[0-9]+$' sh -c "nsenter -t ${INIT_PID[h1]} -p -m pgrep -x slirp4netns | grep -vx $before"
 soon "the ports return after slirp4netns was killed" fetch 30080
+on h1 kill -KILL "$(on h1 pgrep -x troupe:ports)"
+balance later 7100
+soon "they follow the Services after troupe:ports was killed" fetch 7100
+check "and keep their numbers" shows ':8081 ' port_of old
+
+soon "a pod's page is there" fetch 7000
+ctl chaos pause pods/default/p --for=1h > /dev/null; ctl chaos unplug node/node-2 --for=1h > /dev/null
+await 30 prints_no_line '^kubelet/node-2' ctl get actors
+ctl chaos clear > /dev/null
+soon "clear also ends a pod's fault on a node that was out of reach" fetch 7000
+
+# ---- an Experiment measures what a client gets --------------------------------------------------------------------
+measure() { # NAME ADDRESS FAULT: prints the report
+    ctl apply -f - > /dev/null <<< "{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: $1}, spec: {duration: 3s, recoveryTimeout: 90s,
+        steadyState: [{type: HTTP, address: 'http://$2/file', minAvailability: 100}], faults: [{$3, at: 0s, for: 3s}]}}"
+    await 120 ctl wait "experiment/$1" --for=jsonpath='{.status.phase}'=Completed --timeout=5s
+    ctl chaos report "$1" 2>&1 | tr '\n' ' '
+}
+ctl apply -f - > /dev/null << END
+{apiVersion: v1, kind: Pod, metadata: {name: near, labels: {app: near}}, spec: {nodeName: node-1, terminationGracePeriodSeconds: 0,
+  volumes: [{name: src, hostPath: {path: $PWD/src}}],
+  containers: [{name: main, image: busybox, command: [httpd, -f, -h, /src], volumeMounts: [{name: src, mountPath: /src}]}]}}
+---
+{apiVersion: v1, kind: Service, metadata: {name: near}, spec: {type: NodePort, externalIPs: [198.18.0.12], selector: {app: near}, ports: [{port: 7200, targetPort: 80, nodePort: 30081}]}}
+END
+check_text "an unplugged master does not count the answers of its own pod" 'Failed.*minAvailability.*measures is unplugged' \
+    "$(measure own 198.18.0.11:30081 'action: unplug, targets: [node/node-1]')"
+check_text "an external address is down with its machine" 'Failed.*minAvailability' \
+    "$(measure external 198.18.0.12:7200 'action: unplug, targets: [node/node-2]')"
+check_text "and stays up in a fault that leaves its way open" 'Passed .*100.0 % available' \
+    "$(measure open 198.18.0.12:7200 'action: pause, targets: [scheduler]')"
+ctl delete service/near pod/near > /dev/null
 
 # ---- stop and start -----------------------------------------------------------------------------------------------
 kill "${JOBS[0]}"
