@@ -3,8 +3,9 @@
 #include "support/build.h"
 #include "support/leaks.h"
 
-#define SERVICE \
-    "metadata.name=web; metadata.namespace=a; spec.selector.app=web; spec.ports[0].port=80; "
+#define SERVICE                                                              \
+    "metadata.namespace=a; spec.type=LoadBalancer; spec.selector[app]=web; " \
+    "spec.ports[0].port=80; "
 #define PORT   "spec.ports[0].nodePort=30080; "
 #define LISTED "status.loadBalancer.ingress[0].ip=10.0.0.240; "
 #define LOCAL  "spec.externalTrafficPolicy=Local; "
@@ -35,7 +36,7 @@ static const char *plan(arena_t *arena, const route_case_t *c, int64_t now_ms) {
     const Core__Pod *pod = (const void *)build(
         arena, pod_kind.type,
         arena_printf(arena,
-                     "metadata.namespace=a; metadata.labels.app=web; spec.nodeName=%s; "
+                     "metadata.namespace=a; metadata.labels[app]=web; spec.nodeName=%s; "
                      "status.conditions[0].type=Ready; status.conditions[0].status=True",
                      c->pod_node));
     const hit_t hit = {.target = arena_strdup(arena, or_empty(c->unplugged)),
@@ -65,7 +66,7 @@ Test(client_route, a_request_enters_where_a_client_does)
         {SERVICE PORT, "10.96.0.7", 80, "node/w", "m", "10.96.0.7:80"},
         {SERVICE PORT LOCAL, "10.0.0.1", 30080, NULL, "m", "10.0.0.1:30080"},
         {SERVICE PORT LOCAL, "10.0.0.2", 30080, NULL, "w", "10.0.0.2:30080"},
-        {SERVICE LISTED "metadata.labels.service.kubernetes.io/service-proxy-name=x", "10.0.0.240",
+        {SERVICE LISTED "metadata.labels[service.kubernetes.io/service-proxy-name]=x", "10.0.0.240",
          80, "node/w", "m", "10.0.0.240:80"},
     };
     CLEANUP(arena_done) arena_t arena = {0};

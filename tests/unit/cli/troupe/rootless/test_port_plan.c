@@ -51,7 +51,7 @@ static ProtobufCMessage *pod_on(arena_t *arena, size_t index, const char *hash, 
     return build(arena, pod_kind.type,
                  arena_printf(arena,
                               "metadata.name=p; metadata.namespace=a; "
-                              "metadata.labels.pod-template-hash=%s; "
+                              "metadata.labels[pod-template-hash]=%s; "
                               "metadata.ownerReferences[0].name=web-%s; spec.nodeName=%s; "
                               "spec.containers[0].ports[0].hostPort=9000; status.hostIP=%s; "
                               "status.conditions[0].type=Ready; status.conditions[0].status=%s",
