@@ -15,7 +15,7 @@
 #define DEV_MACHINE_LABEL       "troupe.io/dev-machine"          // of its Node
 
 // Pods reach the ports of `troupe dev --local-port` there. The site has the address. A machine must
-// not have it, since host ports and node ports take all its addresses.
+// not have it, since host ports take all its addresses.
 #define DEV_MACHINE_COMPUTER    "host.troupe.internal"
 #define DEV_MACHINE_COMPUTER_IP "198.18.0.1"
 

@@ -105,7 +105,7 @@ static void accept_connection(int listener, const relay_row_t *row) {
 }
 
 static err_t start(relay_rows_t *rows, why_t *why) {
-    struct pollfd fds[SITE_ACCESS_MAX];
+    struct pollfd fds[2 * SITE_ACCESS_MAX];
     size_t len = 0;
     err_t err = ERR_OK;
     for (; !err && len < rows->len; len++) {
@@ -126,14 +126,18 @@ static err_t start(relay_rows_t *rows, why_t *why) {
 }
 
 err_t port_relay_start_on_computer(const char *folder, const site_access_t *access, why_t *why) {
-    CLEANUP(free_charp) char *sockets = str_printf("%s/" SITE_LOCAL, folder);
-    const err_t err = fs_make_dirs(sockets, 0700, why);
+    CLEANUP(free_charp) char *of_machines = str_printf("%s/" SITE_LOCAL, folder);
+    CLEANUP(free_charp) char *of_site = str_printf("%s/" SITE_RELAY, folder);
+    err_t err = fs_make_dirs(of_machines, 0700, why);
+    if (!err) err = fs_make_dirs(of_site, 0700, why);
     if (err) return err;
     relay_rows_t rows = {0};
     for (size_t i = 0; i < access->ports_len; i++) {
         const int port = access->ports[i];
-        const relay_row_t row = {.from = unix_address(sockets, port),
-                                 .to = {tcp_address("127.0.0.1", port), tcp_address("::1", port)}};
+        relay_row_t row = {.from = unix_address(of_machines, port),
+                           .to = {tcp_address("127.0.0.1", port), tcp_address("::1", port)}};
+        vec_push(&rows, row);
+        row.from = unix_address(of_site, port);
         vec_push(&rows, row);
     }
     return start(&rows, why);
@@ -151,7 +155,7 @@ static err_t start_at(const char *ip, const char *sockets, const site_access_t *
 }
 
 err_t port_relay_start_on_site(const char *folder, const site_access_t *access, why_t *why) {
-    CLEANUP(free_charp) char *sockets = str_printf("%s/" SITE_LOCAL, folder);
+    CLEANUP(free_charp) char *sockets = str_printf("%s/" SITE_RELAY, folder);
     return start_at(DEV_MACHINE_COMPUTER_IP, sockets, access, why);
 }
 

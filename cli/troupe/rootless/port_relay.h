@@ -1,7 +1,10 @@
 // port_relay - lets the machines of a site reach chosen TCP ports on the computer's loopback.
 //
-//     localhost:PORT of a node ─────┬─► FOLDER/local/PORT ─► localhost:PORT of the computer
-//     DEV_MACHINE_COMPUTER_IP:PORT ─┘   (a unix socket)
+//     localhost:PORT of a node ─────► FOLDER/local/PORT ─┬─► localhost:PORT of the computer
+//     DEV_MACHINE_COMPUTER_IP:PORT ─► FOLDER/relay/PORT ─┘
+//
+// The site has unix sockets of its own, since a machine could replace its sockets by links to
+// others of the computer.
 //
 // slirp4netns can only open all of loopback or nothing. So a process in each machine, in the site
 // and in the user's network passes the connections on. Each ends with its parent.

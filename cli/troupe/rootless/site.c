@@ -118,6 +118,7 @@ static void remove_run_files(site_t *s) {
     static const char *const names[] = {DEV_SWITCH_STATES, DEV_SWITCH_ORDERS, SITE_PORTS};
     for (size_t i = 0; i < LENGTH_OF(names); i++) (void)unlink(path_of(s, names[i]));
     (void)!tree_remove(path_of(s, SITE_LOCAL), TREE_MOUNTS_STAY, NULL);
+    (void)!tree_remove(path_of(s, SITE_RELAY), TREE_MOUNTS_STAY, NULL);
 }
 
 static err_t link_socket(site_t *s, size_t master, why_t *why) {

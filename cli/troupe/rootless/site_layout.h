@@ -16,7 +16,8 @@
 #define SITE_IMAGES           "images"
 #define SITE_PORTS            "ports"       // the text of `troupe dev ports`
 #define SITE_PORT_OWNERS      "port-owners" // which forward has had which port; kept at a stop
-#define SITE_LOCAL            "local"       // the sockets of port_relay.h
+#define SITE_LOCAL            "local"       // the sockets of port_relay.h for the machines
+#define SITE_RELAY            "relay" // the same for the site; no machine can change this folder
 #define SITE_SLIRP            "slirp.sock"
 
 // In a machine.

@@ -95,7 +95,9 @@ ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: li
 soon "so does a link that leads out of a mounted one" shows "HostPathNotMounted.*$PWD/src/link" ctl get events
 ctl delete pod link --now > /dev/null
 check "the pod reaches a chosen port by the fixed name, though it is also a host port" shows served ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5002/file
-check "and no other one" shows refused ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5003/file
+at troupe dev shell node-2 -- ln -sf 5001 /run/troupe-dev/local/5002
+check "a link that a machine makes does not redirect it" shows served ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5002/file
+check "it reaches no other port" shows refused ctl exec p -- wget -qO- -T 5 http://host.troupe.internal:5003/file
 soon "a host port is forwarded" fetch 7000
 soon "an Ingress too" fetch 8080
 balance() { ctl expose pod p --name="$1" --type=LoadBalancer --port="$2" --target-port=80 > /dev/null; } # NAME PORT
