@@ -69,7 +69,8 @@ static void *serve_connection(void *arg) {
     for (size_t i = 0; i < LENGTH_OF(c->row->to) && c->row->to[i].len && c->server < 0; i++) {
         const relay_address_t *to = &c->row->to[i];
         c->server = socket(to->at.ss_family, SOCK_STREAM, 0);
-        if (connect(c->server, (const struct sockaddr *)&to->at, to->len)) close_fdp(&c->server);
+        if (c->server >= 0 && connect(c->server, (const struct sockaddr *)&to->at, to->len))
+            close_fdp(&c->server);
     }
     if (c->server >= 0 && !pthread_create(&answers, NULL, copy_answers, c)) {
         copy_bytes(c->client, c->server);
@@ -113,7 +114,7 @@ static err_t start(relay_rows_t *rows, why_t *why) {
         fds[len] = (struct pollfd){.fd = socket(from->at.ss_family,
                                                 SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0),
                                    .events = POLLIN};
-        if (bind(fds[len].fd, (const struct sockaddr *)&from->at, from->len) ||
+        if (fds[len].fd < 0 || bind(fds[len].fd, (const struct sockaddr *)&from->at, from->len) ||
             listen(fds[len].fd, SOMAXCONN))
             err = why_errno(why, errno, "open a socket for --local-port");
     }
