@@ -454,7 +454,7 @@ void cri_calls_on_searched(void *me, const grpc_result_t *result) {
     runtime_t *self = actor_state(me);
     auto held = self->held;
     self->held = (typeof(held)){};
-    const size_t found = result->err ? 0 : map_len(&self->unloaded.containers);
+    const size_t found = unloaded_count(&self->unloaded);
     if (found)
         log_warn(actor_address(me),
                  "containerd has not loaded %zu containers; it needs free disk space and a restart",

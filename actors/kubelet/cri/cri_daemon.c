@@ -30,8 +30,7 @@ void cri_daemon_reload(actor_t *me) {
                                       .max_ms = RELOAD_DELAY_MAX_MS};
     runtime_t *self = actor_state(me);
     const int64_t ran_ms = actor_now_ms(me) - self->started_ms;
-    if (self->pidfd < 0 || !self->unloaded.is_searched || !map_len(&self->unloaded.containers))
-        return;
+    if (self->pidfd < 0 || !unloaded_count(&self->unloaded)) return;
     actor_timer(me, TAG_RELOAD, RELOAD_CHECK_MS);
     if (self->is_restarting || ran_ms < self->reload_delay_ms ||
         !unloaded_has_room(&self->unloaded))

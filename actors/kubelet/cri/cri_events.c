@@ -1,6 +1,7 @@
 // cri_events - sends containerd's events to the kubelet, with the last output of deleted
 // containers.
 #include "actors/kubelet/cri/cri_state.h"
+#include "actors/kubelet/cri/unrecorded_runs.h"
 #include "actors/kubelet/runtime/logs.h"
 #include "cri/containerd_events.pb-c.h"
 #include "cri/containerd_subscribe.pb-c.h"
@@ -111,10 +112,12 @@ static void on_event(void *arg, bytes_t packed) {
         const Containerd__TaskExit *exit = unpacked;
         // An exec inside a container has an id of its own.
         if (!streq(exit->id, exit->container_id)) return;
-        shim_groups_remove(&((runtime_t *)actor_state(me))->shim_groups, exit->container_id);
-        outputs_widen(&((runtime_t *)actor_state(me))->outputs, exit->container_id);
-        unloaded_on_exit(&((runtime_t *)actor_state(me))->unloaded, exit->container_id,
-                         exit->exit_status);
+        runtime_t *self = actor_state(me);
+        unrecorded_runs_keep_exit(self->args->data_dir, self->args->run_dir, exit->container_id,
+                                  exit->pid, exit->exit_status);
+        shim_groups_remove(&self->shim_groups, exit->container_id);
+        outputs_widen(&self->outputs, exit->container_id);
+        unloaded_on_exit(&self->unloaded, exit->container_id, exit->exit_status);
         tell_change(me, NODE__CONTAINER_CHANGE__WHAT__EXITED, exit->container_id,
                     exit->exit_status);
     } else if (streq(topic, "/tasks/delete") &&

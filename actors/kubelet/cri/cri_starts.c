@@ -90,11 +90,12 @@ void cri_starts_on_answer(actor_t *me, bytes_t request, const grpc_result_t *res
 bytes_t cri_starts_amend_status(actor_t *me, bytes_t reply) {
     const runtime_t *self = actor_state(me);
     void *body;
-    if (!map_len(&self->starts.unrecorded) ||
-        msg_unpack(actor_arena(me), &cri__container_status_response__descriptor, reply, &body,
+    if (msg_unpack(actor_arena(me), &cri__container_status_response__descriptor, reply, &body,
                    nullptr))
         return reply;
     Cri__ContainerStatus *s = ((Cri__ContainerStatusResponse *)body)->status;
+    if (s && unrecorded_runs_amend_end(self->args->run_dir, actor_wall_ms(me), s))
+        return msg_pack(actor_arena(me), body);
     if (!s || s->started_at || !map_get(&self->starts.unrecorded, s->id)) return reply;
     if (streq(or_empty(s->reason), "StartError")) return reply; // its message says how far it came
     s->started_at = s->created_at;

@@ -276,6 +276,7 @@ static err_t start(actor_t *me, const void *args, why_t *why) {
     self->unloaded = (unloaded_t){
         .me = me,
         .grpc = self->grpc,
+        .args = self->args,
         .statuses = str_printf("%s/containerd/io.containerd.grpc.v1.cri/containers",
                                is_empty(self->args->socket) ? self->args->data_dir : "/var/lib"),
         .on_searched = cri_calls_on_searched};

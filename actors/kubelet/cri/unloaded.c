@@ -1,4 +1,5 @@
 #include "actors/kubelet/cri/unloaded.h"
+#include "actors/kubelet/cri/unrecorded_runs.h"
 #include "actors/kubelet/plan/pod_plan.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
@@ -6,6 +7,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/disk_reserve.h"
+#include <dirent.h>
 #include <signal.h>
 #include <unistd.h>
 
@@ -52,6 +54,10 @@ static void set_end(unloaded_container_t *c, int64_t at_ns, int32_t exit_code, b
 
 void unloaded_on_exit(unloaded_t *u, const char *id, uint32_t exit_code) {
     set_end(map_get(&u->containers, id), now_ns(u), (int32_t)exit_code, true);
+}
+
+size_t unloaded_count(const unloaded_t *u) {
+    return u->is_searched ? map_len(&u->containers) + u->unreadable : 0;
 }
 
 bool unloaded_has_room(const unloaded_t *u) {
@@ -140,7 +146,11 @@ static bool read_state(const unloaded_t *u, unloaded_container_t *c,
     if (!s->created_at) s->created_at = now_ns(u);
     const bool has_begun = task && task->status != CONTAINERD__STATUS__CREATED;
     if (has_begun && !s->started_at) s->started_at = s->created_at;
-    if (has_begun && task->status == CONTAINERD__STATUS__STOPPED)
+    const bool has_exited = has_begun && task->status == CONTAINERD__STATUS__STOPPED;
+    if (has_exited) // else the exit of its shim would be kept
+        unrecorded_runs_keep_exit(u->args->data_dir, u->args->run_dir, s->id, task->pid,
+                                  task->exit_status);
+    if (has_exited)
         set_end(c, task->exited_at ? task->exited_at->seconds * 1'000'000'000 : now_ns(u),
                 (int32_t)task->exit_status, true);
     else if (!has_begun && finished_ns)
@@ -193,6 +203,7 @@ static void on_record(void *arg, const grpc_result_t *result) {
                     : unpack(u, &containerd__get_container_response__descriptor, result->body);
     const node_t *metadata = reply ? metadata_of(actor_arena(u->me), reply->container) : nullptr;
     if (!metadata) {
+        u->unreadable += result->err && result->err != ERR_NOT_FOUND;
         drop(u, c->status.id);
         return unloaded_search(u);
     }
@@ -215,26 +226,35 @@ static void on_status(void *arg, const grpc_result_t *result) {
     u->call = grpc_call(u->grpc, CONTAINERS "Get", &get.base, TIMEOUT_MS, on_record, u);
 }
 
+static void add_id(unloaded_t *u, const char *id) {
+    if (strlen(id) > UNLOADED_ID_LEN_MAX || map_get(&u->containers, id)) return;
+    unloaded_container_t *c = NEW(unloaded_container_t);
+    c->status = (Cri__ContainerStatus){.base.descriptor = &cri__container_status__descriptor,
+                                       .id = arena_strdup(&c->arena, id),
+                                       .state = CRI__CONTAINER_STATE__CONTAINER_RUNNING};
+    map_put(&u->containers, id, c);
+}
+
 // An item of the stream has the same fields as the answer to Get.
 static void on_id(void *arg, bytes_t item) {
-    unloaded_t *u = arg;
     CLEANUP(arena_done) arena_t arena = {};
     void *body;
     if (msg_unpack(&arena, &containerd__get_container_response__descriptor, item, &body, nullptr))
         return;
     const Containerd__Container *record = ((Containerd__GetContainerResponse *)body)->container;
-    if (!record || strlen(record->id) > UNLOADED_ID_LEN_MAX || map_get(&u->containers, record->id))
-        return;
-    unloaded_container_t *c = NEW(unloaded_container_t);
-    c->status = (Cri__ContainerStatus){.base.descriptor = &cri__container_status__descriptor,
-                                       .id = arena_strdup(&c->arena, record->id),
-                                       .state = CRI__CONTAINER_STATE__CONTAINER_RUNNING};
-    map_put(&u->containers, record->id, c);
+    if (record) add_id(arg, record->id);
 }
 
+// The stream has whole records, so pods can make it fail or time out by their size. The folder has
+// only ids, but an existing containerd may have it elsewhere.
 static void on_ids(void *arg, const grpc_result_t *result) {
     unloaded_t *u = arg;
-    if (end_if_unanswered(u, result)) return;
+    u->call = 0;
+    if (result->err != ERR_TIMEOUT && end_if_unanswered(u, result)) return;
+    DIR *dir = opendir(u->statuses);
+    for (const struct dirent *e; dir && (e = readdir(dir));)
+        if (e->d_name[0] != '.') add_id(u, e->d_name);
+    if (dir) closedir(dir);
     u->has_ids = true;
     unloaded_search(u);
 }
@@ -272,6 +292,7 @@ void unloaded_reset(unloaded_t *u) {
     const uint64_t call = u->call;
     drop_all(u);
     u->has_ids = u->is_searched = false;
+    u->unreadable = 0;
     u->call = 0;
     if (!call) return;
     grpc_cancel(u->grpc, call);

@@ -3,15 +3,17 @@
 // At its start containerd writes the status of each container again. If that fails, as on a full
 // disk, CRI leaves the container out until the next start, while its task goes on. So the rule is:
 // a container exists as long as containerd's database has it. Callers see it listed, with the
-// state of its task, and can stop and remove it. What is not listed then does not exist.
+// state of its task, and can stop and remove it. Only one whose record cannot be read, as above
+// 16 MiB, stays unlisted. So the lists are no proof that a container has ended (pod_remains.c).
 //
 // These containers are searched once for each connection:
 //
-//     all ids of the database ──► ContainerStatus ── not found ──► its record ──► its task
+//     ids of the database and of the statuses ──► ContainerStatus ── not found ──► record ──► task
 //
 // After that, the events of tasks keep their state current. An exited task stays until its
 // container is removed, so a new actor finds the exit code.
 #pragma once
+#include "actors/kubelet/kubelet.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/actor/kit.h"
 #include "runtime/base/map.h"
@@ -24,10 +26,12 @@ typedef struct unloaded_container unloaded_container_t;
 typedef struct {
     actor_t *me;
     grpc_t *grpc;
+    const kubelet_args_t *args;
     char *statuses;            // CRI's folder of containers on the disk; owned
     grpc_done_fn *on_searched; // gets `me`; after an error the next search goes on
     map_t containers;          // by id; during a search also those that it has not examined
     uint64_t call;             // of the search; 0: none runs
+    size_t unreadable;         // counts those that are not loaded, and missing in `containers`
     bool has_ids, is_searched;
 } unloaded_t;
 
@@ -46,6 +50,7 @@ void unloaded_search(unloaded_t *u); // does nothing while a search runs
 void unloaded_reset(unloaded_t *u);
 void unloaded_done(unloaded_t *u); // after grpc_destroy
 void unloaded_on_exit(unloaded_t *u, const char *id, uint32_t exit_code);
+size_t unloaded_count(const unloaded_t *u);  // is 0 until the search has ended
 bool unloaded_has_room(const unloaded_t *u); // a new containerd could write the statuses
 
 // Returns the answer to ContainerStatus in the actor's arena. It is empty for other containers.

@@ -1,14 +1,19 @@
 #include "actors/kubelet/cri/unrecorded_runs.h"
+#include "actors/kubelet/plan/pod_plan.h"
 #include "actors/kubelet/runtime/containerd.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/own_process.h"
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #define CONTAINERS "containerd/io.containerd.grpc.v1.cri/containers"
+
+enum { STORE_MAX_MS = 2000 }; // containerd usually stores an end within this time
 
 // The message of a failed start says by itself how far that start came.
 static bool lacks_outcome(const char *status_path) {
@@ -85,4 +90,44 @@ void unrecorded_runs_find(const char *data_dir, const char *run_dir, bool is_dow
         if (is_new || !fs_find(mark_of(&arena, run_dir, id))) map_put(ids, id, ids);
     }
     if (dir) closedir(dir);
+}
+
+// ---- ends ---------------------------------------------------------------------------------------
+// The exit code is the target of a link, which needs no block on a full disk.
+static const char *exit_link_of(arena_t *arena, const char *run_dir, const char *id) {
+    return arena_printf(arena, "%s/" CONTAINERS "/%s/exit-code", run_dir, id);
+}
+
+// The event of an interrupted start may arrive after the container has got another task.
+void unrecorded_runs_keep_exit(const char *data_dir, const char *run_dir, const char *id,
+                               uint32_t pid, uint32_t exit_code) {
+    CLEANUP(arena_done) arena_t arena = {};
+    const char *status = arena_printf(&arena, "%s/" CONTAINERS "/%s/status", data_dir, id);
+    if (pid && fs_number_after(status, "\"Pid\":") == pid &&
+        symlink(arena_printf(&arena, "%u", exit_code), exit_link_of(&arena, run_dir, id)) &&
+        errno != EEXIST && errno != ENOENT)
+        log_warn("runtime", "keep the exit code of container %s: %s", id, strerror(errno));
+}
+
+bool unrecorded_runs_amend_end(const char *run_dir, int64_t wall_ms, Cri__ContainerStatus *status) {
+    const bool runs = status->state == CRI__CONTAINER_STATE__CONTAINER_RUNNING;
+    const bool is_lost = streq(or_empty(status->reason), POD_REASON_LOST);
+    if (!runs && !is_lost) return false;
+    CLEANUP(arena_done) arena_t arena = {};
+    const char *link = exit_link_of(&arena, run_dir, status->id);
+    char code[16] = "";
+    struct stat kept;
+    if (lstat(link, &kept) || readlink(link, code, sizeof code - 1) <= 0) return false;
+    const int64_t ended_ns = kept.st_mtim.tv_sec * 1'000'000'000ll + kept.st_mtim.tv_nsec;
+    // The task's folder stays until its output is in the log.
+    if (runs &&
+        (llabs(wall_ms - ended_ns / 1'000'000) < STORE_MAX_MS ||
+         !fs_is_missing(arena_printf(&arena, "%s/" CONTAINERD_TASKS "/%s", run_dir, status->id))))
+        return false;
+    status->state = CRI__CONTAINER_STATE__CONTAINER_EXITED;
+    status->finished_at = ended_ns;
+    status->exit_code = (int32_t)strtol(code, nullptr, 10);
+    if (is_lost || is_empty(status->reason))
+        status->reason = status->exit_code ? "Error" : "Completed";
+    return true;
 }

@@ -11,9 +11,10 @@
 // removed the cgroup, as it usually has. During FOUND the container counts as one that is being
 // stopped, and the rest of the pod goes on.
 //
-// The same holds for a container that the runtime no longer lists: containerd has no record of it
-// (unloaded.h). This actor may never have seen such a container. So the pod's cgroup is searched
-// once for each actor, and after a sandbox has gone. The pod waits while it has one.
+// A missing entry in the runtime's list is no report of an end. Such a container is killed only if
+// containerd says that it has no running task, or if the pod stops it anyway. This actor may never
+// have seen it. So the pod's cgroup is searched once for each actor, and after a sandbox has gone.
+// The pod waits while it has a container that it does not know.
 #include "actors/kubelet/pod/pod_state.h"
 #include "cri/containerd_tasks.pb-c.h"
 
@@ -52,7 +53,8 @@ void pod_remains_check(actor_t *me, size_t at) {
     pod_remains_t *remains = &self->containers_more.at[at].remains;
     if (*remains != POD_REMAINS_UNCHECKED) return;
     *remains = self->args->kubelet->simulated ? POD_REMAINS_NONE : POD_REMAINS_CHECKING;
-    if (*remains == POD_REMAINS_CHECKING) ask_removal(me, c->id, false);
+    if (*remains == POD_REMAINS_CHECKING)
+        (c->state == CONTAINER_EXITED ? ask_removal : ask_task)(me, c->id, false);
 }
 
 void pod_remains_check_task(actor_t *me, const char *id) {
@@ -70,19 +72,42 @@ static void search_again_later(actor_t *me) {
     actor_timer(me, POD_TAG_OP + pause->number, SEARCH_AGAIN_MS);
 }
 
-// A task that runs without being listed is a sandbox that an earlier actor is still starting.
+// `task` is NULL after an error. `c` is NULL for a container that this actor does not know.
+static bool may_kill_unlisted(const pod_t *self, const pod_container_t *c,
+                              const Containerd__Process *task, err_t err) {
+    return err == ERR_NOT_FOUND ||
+           (task && (task->status == CONTAINERD__STATUS__STOPPED ||
+                     task->status == CONTAINERD__STATUS__CREATED)) ||
+           self->leaving || self->gone || self->final_ || self->is_halted || (c && c->stopping);
+}
+
+static void check_unlisted(actor_t *me, size_t at, const Containerd__Process *task, err_t err) {
+    pod_t *self = actor_state(me);
+    pod_container_t *c = &self->containers.at[at];
+    if (task && task->status == CONTAINERD__STATUS__STOPPED && c->state == CONTAINER_RUNNING) {
+        c->state = CONTAINER_EXITED;
+        c->exit_code = (int)task->exit_status;
+        c->finished_ms = actor_wall_ms(me);
+    }
+    if (c->state == CONTAINER_EXITED || may_kill_unlisted(self, c, task, err))
+        return ask_removal(me, c->id, false);
+    self->containers_more.at[at].remains = POD_REMAINS_UNCHECKED;
+    actor_timer(me, POD_TAG_LOOK, SEARCH_AGAIN_MS);
+}
+
 void pod_remains_on_task(actor_t *me, const op_t *op, const void *body, err_t err) {
     const pod_t *self = actor_state(me);
     const Containerd__Process *task = err ? NULL : ((const Containerd__GetResponse *)body)->process;
-    const bool has_exited =
-        err == ERR_NOT_FOUND || (task && task->status == CONTAINERD__STATUS__STOPPED);
-    if (!op->of_search && has_exited) pod_expect_end(me, op->id);
-    if (!op->of_search || is_known(self, op->id)) return;
-    if (has_exited || (task && task->status == CONTAINERD__STATUS__CREATED) || self->leaving ||
-        self->gone || self->final_ || self->is_halted)
-        ask_removal(me, op->id, true);
-    else
-        search_again_later(me);
+    const size_t at = pod_container_at(self, op->id);
+    if (op->of_search) {
+        if (is_known(self, op->id)) return;
+        if (may_kill_unlisted(self, NULL, task, err)) return ask_removal(me, op->id, true);
+        search_again_later(me); // it may be a sandbox that an earlier actor is still starting
+    } else if (at != SIZE_MAX && self->containers_more.at[at].remains == POD_REMAINS_CHECKING) {
+        check_unlisted(me, at, task, err);
+    } else if (err == ERR_NOT_FOUND || (task && task->status == CONTAINERD__STATUS__STOPPED)) {
+        pod_expect_end(me, op->id);
+    }
 }
 
 void pod_remains_on_cgroups(actor_t *me, const Node__HostListCgroupsReply *list) {

@@ -82,14 +82,26 @@ statuses=$WORK/m1/data/containerd/io.containerd.grpc.v1.cri/containers
 protect() { on m1 mount --bind -o ro "$statuses" "$statuses"; }
 unprotect() { on m1 umount -l "$statuses"; }
 has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep "$2"; } # POD TEXT
+container_of() { ctl get pod "$1" -o jsonpath='{.status.containerStatuses[0].containerID}' | sed 's|.*/||'; } # POD
 interrupt unstored Never protect; await 60 has_event unstored-1 'failed to update container'
 kill_actors m1; unprotect; await 120 have_ended unstored
 check "a start that containerd cannot record: the pod runs once" none_ran_twice unstored
 # The task is gone and its events are over before the new actors start. CRI shows the end only later.
 manifest slow-1 Never '' 'until [ -e /runs/slow-ends ]; do sleep 0.1; done' | create
 await 60 ctl wait --for=condition=Ready pod/slow-1 --timeout=5s
-protect; : > "$RUNS/slow-ends"; wait_s 1; kill_actors m1; await 60 m1_ready; wait_s 6; unprotect
+exit_code=$WORK/m1/run/containerd/io.containerd.grpc.v1.cri/containers/$(container_of slow-1)/exit-code
+protect; : > "$RUNS/slow-ends"; wait_s 1; rm -f "$exit_code"; kill_actors m1; await 60 m1_ready; wait_s 6; unprotect
 check "an end that containerd stores late is found by new actors" until_true 40 have_ended slow
+# containerd deletes the tasks, cannot store their ends, and exits before it can.
+for round in reported forgotten; do manifest $round-1 OnFailure '' "until [ -e /runs/$round-ends ]; do sleep 0.1; done"; done | create
+await 60 ctl wait --for=condition=Ready pod/{reported,forgotten}-1 --timeout=5s
+protect; : > "$RUNS/reported-ends"
+check "an end that containerd cannot store is reported" until_true 15 all_completed reported
+task=$WORK/m1/run/containerd/io.containerd.runtime.v2.task/k8s.io/$(container_of forgotten-1)
+: > "$RUNS/forgotten-ends"; await 60 test ! -e "$task"
+kill_containerd; kill_actors m1; unprotect; await 60 m1_ready; await 120 have_ended forgotten
+check "an exit code that containerd has lost is kept" all_completed forgotten
+check "and that pod has run once" none_ran_twice forgotten
 manifest kept-1 Never '' 'exec sleep 7002' | create; await 60 ctl wait --for=condition=Ready pod/kept-1 --timeout=5s
 manifest deleted-1 Always '' 'trap "sleep 1; echo TERM >> /runs/deleted; exit" TERM; sleep 7003 & wait' | create
 manifest stubborn-1 Always '' 'exec sleep 7004' | create
@@ -108,8 +120,8 @@ kill_actors m1; await 60 m1_ready; rm "$RUNS/probed"; : > "$RUNS/ending-ends"
 check "new actors go on with the probes" until_true 20 ctl wait --for=condition=Ready=false pod/probed-1 --timeout=2s
 check "and report an end with its exit code" until_true 20 all_completed ending
 check "exec works" ctl exec kept-1 -- true
-kept=$(ctl get pod kept-1 -o jsonpath='{.status.containerStatuses[0].containerID}'); : > "$WORK/room"; unprotect
-check "containerd is restarted, and loads the others" until_true 120 test "$statuses/${kept##*/}/status" -nt "$WORK/room"
+kept=$(container_of kept-1); : > "$WORK/room"; unprotect
+check "containerd is restarted, and loads the others" until_true 120 test "$statuses/$kept/status" -nt "$WORK/room"
 check "which have kept their processes" test "$(on m1 pgrep -fx 'sleep 700[12]')" = "$processes"
 check_text "and have not restarted" ' Running  0$' "$(results kept)"
 kill_actors m1; await 60 m1_ready; wait_s 2
@@ -117,6 +129,24 @@ check "the exit code stays" all_completed ending
 check "and that pod has run once" none_ran_twice ending
 check "the deleted one leaves no record" until_true 60 prints_nothing \
     on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers ls -q "labels.\"io.kubernetes.pod.uid\"==$deleted"
+
+# ---- containerd cannot send a record, because it has more than 16 MiB --------------------------------------------
+jq -n '{apiVersion: "v1", kind: "ConfigMap", metadata: {name: "large"}, data: ([range(4) | {"K\(.)": ("<" * 100000)}] | add)}' | create
+sources=$(printf '{prefix: %s, configMapRef: {name: large}}, ' A B C D)
+{ manifest large-1 Never '' 'exec sleep 7006'; manifest largeending-1 OnFailure '' 'until [ -e /runs/large-ends ]; do sleep 0.1; done'; } |
+    sed "s|name: c,|& envFrom: [${sources%, }],|" | create
+for i in {1..5}; do manifest "beside-$i" Never '' 'exec sleep 7007'; done | create
+await 90 ctl wait --for=condition=Ready pod/large{,ending}-1 pod/beside-{1..5} --timeout=5s
+processes=$(on m1 pgrep -fx 'sleep 700[1267]')
+protect; kill_containerd
+for i in {1..5}; do await 30 has_event "beside-$i" ContainerNotListed || break; done
+: > "$RUNS/large-ends"
+check "a container with such a record ends with its exit code" until_true 20 all_completed largeending
+check "the others keep their processes" test "$(on m1 pgrep -fx 'sleep 700[1267]')" = "$processes"
+containerd=$(pid_of_containerd); unprotect; await 120 has_other_containerd "$containerd"
+await 60 on m1 test "$statuses/$kept/status" -nt "$RUNS/large-ends"
+check "and are deleted as usual" ctl delete pod -l 'round in (large, largeending, beside)' --timeout=60s
+check "that container has run once" none_ran_twice largeending
 
 # ---- a slow shim -------------------------------------------------------------------------------------------------
 process=$(on m1 pgrep -fx 'sleep 7001') shim=$(on m1 ps -o ppid= -p "$process" | xargs)
