@@ -162,7 +162,7 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
     return true;
 }
 
-static url_route_t plan_route(const chaos_t *self, const url_monitor_t *monitor) {
+static url_route_t plan_route(const chaos_t *self, run_address_t *address) {
     arena_t *arena = actor_arena(self->me);
     const records_t services = informer_all(self->services), nodes = informer_all(self->nodes),
                     pods = informer_all(self->workloads.pods);
@@ -176,8 +176,8 @@ static url_route_t plan_route(const chaos_t *self, const url_monitor_t *monitor)
                                       .hits = self->run->hits.at,
                                       .hits_len = self->run->given,
                                       .now_ms = actor_now_ms(self->me)};
-    const url_route_t direct = url_monitor_direct_route(monitor);
-    return client_route_plan(&view, direct.ip, direct.port);
+    const url_route_t direct = url_monitor_direct_route(&address->monitor);
+    return client_route_plan(&view, direct.ip, direct.port, &address->announcer);
 }
 
 // A route needs the caches. The time without requests counts as failed.
@@ -186,7 +186,7 @@ static void request_addresses(chaos_t *self) {
     for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) {
         url_monitor_t *monitor = &r->addresses[i].monitor;
         if (monitor->ip && world_is_synced(self))
-            url_monitor_step(monitor, self->me, plan_route(self, monitor));
+            url_monitor_step(monitor, self->me, plan_route(self, &r->addresses[i]));
         for (url_result_t result; url_monitor_next(monitor, &result);) run_requested(r, i, &result);
     }
 }

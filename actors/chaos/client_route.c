@@ -1,4 +1,5 @@
 #include "actors/chaos/client_route.h"
+#include "runtime/actor/targets.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/load_balancer.h"
@@ -9,6 +10,22 @@ static bool has_fault(const client_route_view_t *view, const char *node, bool on
         if (!hit->is_of_machine || (only_unplug && hit->has_boot)) continue;
         if (*node && !streq(hit->target + strlen("node/"), node)) continue;
         if (view->now_ms < hit->end_ms || (hit->has_boot && hit->is_down)) return true;
+    }
+    return false;
+}
+
+// A node's proxy takes an address. It shares its process with the kubelet.
+static bool is_proxy_disturbed(const client_route_view_t *view, const char *node) {
+    CLEANUP(arena_done) arena_t scratch = {0};
+    const Actor__ActorInfo proxy = {.address = arena_printf(&scratch, "proxy/%s", node),
+                                    .role = "proxy",
+                                    .process = "",
+                                    .host = arena_strdup(&scratch, node)};
+    for (const hit_t *hit = view->hits; hit < view->hits + view->hits_len; hit++) {
+        if (view->now_ms >= hit->end_ms) continue;
+        if (!hit->is_of_bus && !streq(or_empty(hit->action), "pause")) continue;
+        if (target_means(hit->target, &proxy)) return true;
+        if (has_prefix(hit->target, "process/") && streq(or_empty(hit->node), node)) return true;
     }
     return false;
 }
@@ -96,7 +113,23 @@ static url_route_t enter_at(const client_route_view_t *view, const Core__Service
     return route;
 }
 
-url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t port) {
+// The status names the new node at once. Its node port answers, even if it has not taken the
+// address.
+static url_route_t enter_at_announcer(const client_route_view_t *view, const Core__Service *service,
+                                      const Core__ServicePort *port, url_route_t route,
+                                      char **announcer) {
+    const char *node = load_balancer_announcer(service);
+    if (!streq(node, or_empty(*announcer))) {
+        if (*node && is_proxy_disturbed(view, node))
+            return (url_route_t){.closed = "the address has moved to a node that may not take it"};
+        free(*announcer);
+        *announcer = str_dup(node);
+    }
+    return enter_at(view, service, port, node, route);
+}
+
+url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t port,
+                              char **announcer) {
     const url_route_t direct = {.ip = ip, .port = port};
     if (has_fault(view, view->master, true))
         return (url_route_t){.closed = "the master that measures is unplugged"};
@@ -109,8 +142,8 @@ url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t
             const Core__ServicePort *one = service->spec->ports[k];
             if (!is_empty(one->protocol) && !streq(one->protocol, "TCP")) continue;
             if (one->port == port && is_translated(service, ip))
-                return enter_at(view, service, one,
-                                *holder ? holder : load_balancer_announcer(service), direct);
+                return *holder ? enter_at(view, service, one, holder, direct)
+                               : enter_at_announcer(view, service, one, direct, announcer);
             if (is_own && (one->nodeport == port ||
                            (one->port == port && load_balancer_is_on_nodes(service))))
                 return enter_at(view, service, one, holder, direct);

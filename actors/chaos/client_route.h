@@ -18,5 +18,7 @@ typedef struct {
 } client_route_view_t;
 
 // Leads through the node port of the machine at which a client enters. If the master cannot take a
-// client's way, the route is closed while a fault may have cut that way.
-url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t port);
+// client's way, the route is closed while a fault may have cut that way. `announcer` is the last
+// node that could take the address. The caller keeps it between calls, from NULL on, and frees it.
+url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t port,
+                              char **announcer);

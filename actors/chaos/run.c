@@ -68,8 +68,10 @@ void run_destroy(run_t **run) {
         free(r->errors.at[i].source);
         free(r->errors.at[i].message);
     }
-    for (size_t i = 0; i < r->spec->spec->n_steadystate; i++)
+    for (size_t i = 0; i < r->spec->spec->n_steadystate; i++) {
         url_monitor_stop(&r->addresses[i].monitor, NULL);
+        free(r->addresses[i].announcer);
+    }
     vec_done(&r->hits);
     vec_done(&r->errors);
     ledger_done(&r->ledger);

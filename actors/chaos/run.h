@@ -72,6 +72,7 @@ typedef struct {
     // These are times of sending. Results come in that order, so all earlier requests have one.
     int64_t sent_ms, answered_ms; // the latest request with a result; with a good one. 0: none
     const char *closed;           // that of the latest result
+    char *announcer;              // owned; see client_route_plan
     const char *redirect;         // why a demand cannot be measured here; the arena's; or NULL
 } run_address_t;
 

@@ -30,7 +30,8 @@ static const void *node_of(arena_t *arena, const char *name, const char *ip) {
                               name, ip));
 }
 
-static const char *plan(arena_t *arena, const route_case_t *c, int64_t now_ms) {
+static const char *plan_with(arena_t *arena, const route_case_t *c, const hit_t *hit,
+                             int64_t now_ms, char **announcer) {
     const Core__Node *nodes[] = {node_of(arena, "m", "10.0.0.1"), node_of(arena, "w", "10.0.0.2")};
     const Core__Service *service = (const void *)build(arena, service_kind.type, c->service);
     const Core__Pod *pod = (const void *)build(
@@ -39,9 +40,6 @@ static const char *plan(arena_t *arena, const route_case_t *c, int64_t now_ms) {
                      "metadata.namespace=a; metadata.labels[app]=web; spec.nodeName=%s; "
                      "status.conditions[0].type=Ready; status.conditions[0].status=True",
                      c->pod_node));
-    const hit_t hit = {.target = arena_strdup(arena, or_empty(c->unplugged)),
-                       .is_of_machine = true,
-                       .end_ms = 100};
     const client_route_view_t view = {.master = "m",
                                       .services = &service,
                                       .services_len = 1,
@@ -49,11 +47,19 @@ static const char *plan(arena_t *arena, const route_case_t *c, int64_t now_ms) {
                                       .nodes_len = 2,
                                       .pods = &pod,
                                       .pods_len = 1,
-                                      .hits = &hit,
-                                      .hits_len = c->unplugged != NULL,
+                                      .hits = hit,
+                                      .hits_len = hit != NULL,
                                       .now_ms = now_ms};
-    const url_route_t route = client_route_plan(&view, ip_parse(c->ip), c->port);
+    const url_route_t route = client_route_plan(&view, ip_parse(c->ip), c->port, announcer);
     return route.closed ? "closed" : ip_with_port(arena, ip_print(arena, route.ip), route.port);
+}
+
+static const char *plan(arena_t *arena, const route_case_t *c, int64_t now_ms) {
+    const hit_t hit = {.target = arena_strdup(arena, or_empty(c->unplugged)),
+                       .is_of_machine = true,
+                       .end_ms = 100};
+    CLEANUP(free_charp) char *announcer = NULL;
+    return plan_with(arena, c, c->unplugged ? &hit : NULL, now_ms, &announcer);
 }
 
 Test(client_route, a_request_enters_where_a_client_does)
@@ -88,5 +94,37 @@ Test(client_route, a_shortcut_is_closed_while_a_client_may_fail)
     for (size_t i = 0; i < LENGTH_OF(cases); i++) {
         cr_expect_str_eq(plan(&arena, &cases[i], 99), "closed", "case %zu", i);
         cr_expect_str_eq(plan(&arena, &cases[i], 100), cases[i].wanted, "case %zu, later", i);
+    }
+}
+
+Test(client_route, an_address_that_moves_to_a_disturbed_proxy_is_closed)
+{
+    static const char open[] = "10.0.0.2:30080";
+    static const route_case_t route = {
+        .service = SERVICE PORT ANNOUNCED_BY("w"), .ip = "10.0.0.240", .port = 80, .pod_node = "w"};
+    static const struct {
+        const char *action, *target, *node, *before, *wanted;
+    } cases[] = {
+        {"pause", "proxy/w", "", "m", "closed"},
+        {"pause", "process/w", "w", "m", "closed"},
+        {"drop", "apiserver:proxy", "", "m", "closed"},
+        {"drop", "node/w", "w", "m", "closed"},
+        {"pause", "proxy/w", "", "w", open},
+        {"pause", "proxy/m", "", "m", open},
+        {"pause", "kubelet/w", "w", "m", open},
+        {"cpu", "process/w", "w", "m", open},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++) {
+        CLEANUP(free_charp) char *announcer = str_dup(cases[i].before);
+        const hit_t hit = {.action = arena_strdup(&arena, cases[i].action),
+                           .target = arena_strdup(&arena, cases[i].target),
+                           .node = arena_strdup(&arena, cases[i].node),
+                           .is_of_bus = streq(cases[i].action, "drop"),
+                           .end_ms = 100};
+        for (int64_t now_ms = 98; now_ms <= hit.end_ms; now_ms++)
+            cr_expect_str_eq(plan_with(&arena, &route, &hit, now_ms, &announcer),
+                             now_ms < hit.end_ms ? cases[i].wanted : open, "case %zu", i);
+        cr_expect_str_eq(announcer, "w", "case %zu", i);
     }
 }
