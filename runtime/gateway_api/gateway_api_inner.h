@@ -43,10 +43,9 @@ extern const gateway_api_mode_info_t gateway_api_modes[]; // by gateway_api_mode
 typedef struct gateway_api_match {
     const char *path;                 // as in the table
     const char *conditions, *actions; // steps, each after a "|"; the actions are those of its rule
-    const char *fences; // steps that fail the requests which a dropped rule of its route may match
-    size_t bytes;       // of all steps
-    uint64_t rank;      // higher ones go first; 0: it has no condition
-    bool is_terminated; // it is for the listeners that end the TLS of a TLSRoute
+    size_t bytes;                     // of all steps
+    uint64_t rank;                    // higher ones go first; 0: it has no condition
+    bool is_terminated;               // it is for the listeners that end the TLS of a TLSRoute
     struct gateway_api_match *next;
 } gateway_api_match_t;
 

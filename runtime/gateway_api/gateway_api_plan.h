@@ -8,7 +8,8 @@
 //     SITE             http, tls or tcp
 //     SITE|HOST        ID,MODE of the listener; "closed" is the mode of one that cannot serve
 //     ID|HOST          "closed": a route has this host at a listener that cannot serve
-//     ID|HOST|PATH     the rules, best first, separated by "!". "=" precedes an exact path
+//     ID|HOST|PATH     the rules, best first, separated by "!". "=" precedes an exact path.
+//                      The path "~" has the failing rules with a pattern, which go first
 //
 // A rule is a list of steps: "method,GET|set,x-a,b|to,1,default_web_80". Users' text is
 // percent-encoded. actors/proxy/ingress/gateway_api.lua performs the steps.

@@ -290,9 +290,7 @@ static void use_route(gateway_api_planner_t *p, const gateway_api_route_t *route
 }
 
 static const char *steps_of(arena_t *arena, const gateway_api_candidate_t *one) {
-    return arena_printf(arena, "%s%s%s", one->match->conditions, one->match->fences,
-                        one->match->actions) +
-           1;
+    return arena_printf(arena, "%s%s", one->match->conditions, one->match->actions) + 1;
 }
 
 // Rules behind one without conditions get no request, and are left out.

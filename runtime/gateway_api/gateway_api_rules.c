@@ -21,7 +21,6 @@ typedef struct {
     gateway_api_match_t **end;
     size_t number;           // the present rule; the first is 1
     gateway_api_fault_t why; // the first thing in the route that Troupe lacks
-    text_t fences;           // as in a match
     bool has_served_rule;
     bool is_terminated; // as in a match
 } gateway_api_reader_t;
@@ -293,9 +292,9 @@ static const char *grpc_path(gateway_api_reader_t *r, text_t *steps, const node_
                     arena_printf(steps->arena, "/%s/%s", service, *service ? method : ""));
 }
 
-// Limits a failing match to the paths that it might have taken. The other rules of its route fail
-// for these, too: their paths may be longer, and lead to the same pods.
-static void add_fence(gateway_api_reader_t *r, text_t *steps, const node_t *match) {
+// Limits a failing match to the paths that it might have taken. It goes before all other rules of
+// its host: their paths may be longer, and lead to the same pods.
+static void add_fence(text_t *steps, const node_t *match) {
     arena_t *arena = steps->arena;
     const char *value = gateway_api_text(node_get(match, "path"), "value", "");
     const char *literal = ingress_fence_start(arena, arena_printf(arena, "%s$", value));
@@ -303,7 +302,6 @@ static void add_fence(gateway_api_reader_t *r, text_t *steps, const node_t *matc
         arena_printf(arena, "%.*s", INGRESS_PATH_MAX_BYTES,
                      *literal == '/' ? ingress_normal_path(arena, literal, INGRESS_EXACT) : "/");
     add_step(steps, "start", start, NULL);
-    add_step(&r->fences, "fence", start, NULL);
 }
 
 // `actions` NULL: the rule fails. `match` NULL: it matches all requests.
@@ -317,11 +315,11 @@ static void add_match(gateway_api_reader_t *r, const node_t *match, const char *
     is_valid &= add_conditions(r, &steps, match, true, &rank);
     is_valid &= add_conditions(r, &steps, match, false, &rank);
     if (!is_valid && actions) return;
-    if (!path) add_fence(r, &steps, match);
+    if (!path) add_fence(&steps, match);
     r->has_served_rule |= actions != NULL;
     text_add(&steps, is_grpc ? "|grpc" : "");
     gateway_api_match_t *added = *r->end = ARENA_NEW(r->p->arena, gateway_api_match_t);
-    added->path = arena_strdup(r->p->arena, or_empty(path));
+    added->path = arena_strdup(r->p->arena, path ? path : "~");
     added->conditions = arena_strdup(r->p->arena, text_str(&steps));
     added->actions = is_empty(actions) ? "|fail" : actions;
     added->bytes = steps.len + strlen(added->actions);
@@ -361,14 +359,10 @@ static void add_rules(gateway_api_reader_t *r, const node_t *spec, bool is_termi
 gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
                                            const node_t *spec, unsigned modes) {
     const unsigned terminates = 1U << GATEWAY_API_MODE_TERMINATE;
-    gateway_api_reader_t r = {.p = p, .route = route, .fences.arena = p->arena};
+    gateway_api_reader_t r = {.p = p, .route = route};
     r.end = &r.rules.matches;
     if (modes != terminates) add_rules(&r, spec, false);
     if (modes & terminates) add_rules(&r, spec, true);
-    for (gateway_api_match_t *m = r.rules.matches; m; m = m->next) {
-        m->fences = r.fences.len && !streq(m->actions, "|fail") ? r.fences.at : "";
-        m->bytes += *m->fences ? r.fences.len : 0;
-    }
     *(r.has_served_rule ? &route->partial : &route->refusal) = r.why;
     return r.rules;
 }

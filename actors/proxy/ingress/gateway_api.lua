@@ -173,7 +173,6 @@ function actions.response_remove(r, name) later(r, 'remove', name) end
 function actions.timeout(r, ms) assert(r.txn:set_var('req.timeout', tonumber(ms))) end
 function actions.grpc(r) r.failure = 503 end
 function actions.fail() end
-function actions.fence(r, start) r.is_fenced = r.is_fenced or conditions.start(r, start) end
 function actions.pick(r, total) r.roll = math.random(tonumber(total)) end
 function actions.path(r, path) r.new_path = path end
 
@@ -196,8 +195,8 @@ function actions.redirect(r, code, scheme, host, port)
   if scheme == '' then scheme = own end
   if host == '' then host = r.host:sub(1, 1) == '[' and header_of(r, 'host'):match('^.-%]') or r.host end
   port = port == (scheme == 'http' and '80' or '443') and '' or ':' .. port
-  r.status, r.location = tonumber(code), scheme .. '://' .. host .. port
-  if host == '' then r.is_fenced, r.failure = true, 400 end
+  r.status, r.location = host ~= '' and tonumber(code), scheme .. '://' .. host .. port
+  r.failure = 400
 end
 
 local function without_default_port(origin)
@@ -278,7 +277,7 @@ local function find_rule(r, id, hosts)
   for _, host in ipairs(hosts) do
     local start = id .. '|' .. host .. '|'
     r.depth = #ends - 1
-    if try(r, start .. '=' .. path) then return true end
+    if try(r, start .. '~') or try(r, start .. '=' .. path) then return true end
     for i = #ends, 1, -1 do
       r.depth = i - 1
       if try(r, start .. path:sub(1, ends[i])) then return true end
@@ -319,7 +318,6 @@ local function route(txn)
   if mode ~= 'http' and mode ~= 'https' then return id and owner == 'listener' and refuse(421) end
   local r = {txn = txn, host = host, port = port, path = txn:get_var('req.path'):sub(1, -2), roll = 1}
   if not find_rule(r, id, hosts) then return end
-  if r.is_fenced then return answer(r, r.failure or 500) end
   if r.is_preflight or r.status then return answer(r, r.is_preflight and 204 or r.status) end
   if not r.backend or r.backend == '' then return answer(r, r.failure or 500) end
   if r.new_path then set_path(txn, r.new_path) end

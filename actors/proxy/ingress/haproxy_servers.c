@@ -18,14 +18,15 @@ typedef struct {
     const char *suffix, *arguments;
 } haproxy_protocol_t;
 
+// Few servers take a WebSocket over HTTP/2, so it must not reuse such a connection.
 static haproxy_protocol_t protocol_of(const ingress_upstream_t *backend, int pod_port) {
     if (backend->authority && backend->protocol == INGRESS_PROTOCOL_TCP)
         return (haproxy_protocol_t){"-tls", " ssl"};
-    if (backend->authority) return (haproxy_protocol_t){"-tls", " ssl alpn h2,http/1.1"};
+    if (backend->authority) return (haproxy_protocol_t){"-tls", " ssl alpn h2,http/1.1 ws h1"};
     if (backend->protocol == INGRESS_PROTOCOL_H2C) return (haproxy_protocol_t){"-h2c", " proto h2"};
     if (backend->protocol == INGRESS_PROTOCOL_TLS ||
         (backend->protocol == INGRESS_PROTOCOL_BY_PORT && pod_port % 1000 == HTTPS_PORT))
-        return (haproxy_protocol_t){"-tls", " ssl verify none alpn h2,http/1.1"};
+        return (haproxy_protocol_t){"-tls", " ssl verify none alpn h2,http/1.1 ws h1"};
     return (haproxy_protocol_t){"", ""};
 }
 

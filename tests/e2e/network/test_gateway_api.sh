@@ -38,7 +38,7 @@ data:
     access_log off;
     large_client_header_buffers 4 64k;
     server {
-      listen 8001; listen 8002; listen 8443 ssl;
+      listen 8001; listen 8002; listen 8443 ssl http2;
       ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key;
       return 200 '$server_port $request_uri a=$http_x_a for=$http_x_forwarded_for $http_x_forwarded_proto:$http_x_forwarded_port$http_x_troupe_place$http_upgrade';
     }
@@ -247,6 +247,9 @@ soon "the status says so" '^PartiallyInvalid=True UnsupportedValue .*ExtensionRe
 route pattern "{matches: [{path: {type: RegularExpression, value: '/app/admin.*'}}], $(to 8001), filters: [{type: ExtensionRef}]},
     {matches: [{path: {value: /app}}, {path: {value: /}}], $(to 8001)}"
 soon "with a pattern, it fails behind a longer prefix, too" ' 500$' fetch http://pattern/app/%41dmin.php
+put HTTPRoute beside "parentRefs: [{name: web}], hostnames: [pattern], rules: [{matches: [{path: {value: /app/admin/a}}, {path: {value: /b}}], $(to 8001), filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplaceFullPath, replaceFullPath: /beside}}}]}]"
+await 15 is /beside fetch http://pattern/b
+check "and behind that of another route" is ' 500$' fetch http://pattern/app/admin/a
 for path in app/x x; do check "but /$path is served" is ' 200$' fetch http://pattern/$path; done
 # cert-manager's solver adds such a route beside one that redirects the host.
 route site '{filters: [{type: RequestRedirect, requestRedirect: {scheme: https, statusCode: 301}}]}'
@@ -310,6 +313,8 @@ policy pod; route secure "{$(to 8443)}"
 soon "a policy without its authority fails" ' 500$' fetch http://secure/
 ctl create configmap authority --from-file=ca.crt="$WORK/pod.crt" > /dev/null
 soon "with it the pod gets TLS" '^8443 .* 200$' fetch http://secure/
+check "a WebSocket reuses no connection of HTTP/2" is 'websocket 200$' fetch http://secure/ --next -s --noproxy '*' --connect-to "::$AT:" \
+    -w ' %{http_code}' -H 'Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==' -H 'Connection: Upgrade' -H 'Upgrade: websocket' http://secure/
 put TLSRoute ended "parentRefs: [{name: partly}], rules: [{$(to 8443)}]"
 soon "also behind a listener that ends TLS" '^8443 .* 200$' fetch https://listener:8091/
 check_agreement

@@ -164,13 +164,13 @@ Test(gateway_api_plan, what_is_not_supported_fails_closed)
               "rules: [{filters: [{type: Other}], matches: [{path: {type: RegularExpression, " \
               "value: '" pattern "'}}]}, {matches: [{path: {value: /a}}], " TO(80) "}]")
 
-Test(gateway_api_plan, a_failing_pattern_fences_the_other_rules_of_its_route)
+Test(gateway_api_plan, a_failing_pattern_goes_before_all_rules_of_its_host)
 {
     expect_plan(GUARDED("/a/b.c") ROUTE("d", "s", "rules: [{" TO(81) "}]"),
-                "r partly UnsupportedValue\na|| start,/a/b|fail!to,1,d_web_81_http\n"
-                "a||/a fence,/a/b|to,1,d_web_80_http\n");
+                "r partly UnsupportedValue\na|| to,1,d_web_81_http\n"
+                "a||/a to,1,d_web_80_http\na||~ start,/a/b|fail\n");
     expect_plan(GUARDED("b.*"),
-                "r partly UnsupportedValue\na|| start,/|fail\na||/a fence,/|to,1,d_web_80_http\n");
+                "r partly UnsupportedValue\na||/a to,1,d_web_80_http\na||~ start,/|fail\n");
 }
 
 Test(gateway_api_plan, text_of_users_is_encoded)
