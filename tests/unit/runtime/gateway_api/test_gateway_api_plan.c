@@ -337,8 +337,10 @@ static const char *owners_after(arena_t *arena, const char *before, const char *
 Test(gateway_api_plan, an_edit_of_an_older_gateway_takes_nothing_from_a_running_one)
 {
     CLEANUP(arena_done) arena_t arena = {0};
+// NOLINTBEGIN(bugprone-macro-parentheses)
 #define BOTH(added, newer) \
     CLASS GATEWAY("g", LISTENER("a", "hostname: a") added, "") FOREIGN("h", LISTENER("b", newer))
+    // NOLINTEND(bugprone-macro-parentheses)
     const char *const named = BOTH("", "hostname: b.x"), *const wide = BOTH("", "");
     cr_expect_str_eq(owners_after(&arena, named, BOTH(LISTENER("w", ""), "hostname: b.x")), "abw");
     cr_expect_str_eq(
