@@ -254,12 +254,14 @@ static err_t announce_pods(chaos_t *self, const Experiments__ExperimentFault *f,
                            const Actor__FaultRule *rule, why_t *why) {
     run_t *r = self->run;
     arena_t *arena = actor_arena(self->me);
-    const records_t pods = informer_all(self->workloads.pods);
+    const records_t pods = informer_all(self->workloads.pods), services = informer_all(self->services);
     const int64_t now_ms = actor_now_ms(self->me);
     pod_strikes_t *all = ARENA_ARRAY(arena, pod_strikes_t, f->n_targets);
     pod_strikes_view_t view = {.rule = rule,
                                .pods = records_objects(arena, pods),
                                .pods_len = pods.len,
+                               .services = records_objects(arena, services),
+                               .services_len = services.len,
                                .draw = (uint64_t)r->spec->spec->seed * EXPERIMENT_STRIKES_MAX + r->next};
     size_t hits = r->hits.len;
     for (; view.number < f->n_targets; view.number++) {

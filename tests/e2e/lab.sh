@@ -186,6 +186,16 @@ power_cut() { switches_cut_power "$1"; }
 unplug() { ip -n "$LAB-lan" link set "p-$1" down; }
 plug() { ip -n "$LAB-lan" link set "p-$1" up; }
 from_lan() { ip netns exec "$LAB-lan" "$@"; }
+pod_network() { # ADDRESS: prints the path of the network namespace of the pod that has it
+    local h file
+    for h in "${HOSTS[@]}"; do
+        while read -r file; do
+            file=/proc/${INIT_PID[$h]}/root$file
+            [[ $(nsenter --net="$file" ip -o addr) = *" $1/"* ]] && echo "$file" && return
+        done < <(awk '$3 == "nsfs" && $2 ~ /cni-/ {print $2}' "/proc/${INIT_PID[$h]:-0}/mounts")
+    done
+    return 1
+}
 
 troupe() { # HOST ARGUMENT…; ends the test if the program is missing there, since all that follows would wait in vain
     on "$1" "$BIN/troupe" "${@:2}" && return

@@ -2,8 +2,9 @@
 #include "runtime/actor/targets.h"
 #include "runtime/base/hash.h"
 #include "runtime/format/ip.h"
+#include <netinet/in.h>
 
-enum { PER_MILLE = 1000, PEERS_MAX = 1000 };
+enum { PER_MILLE = 1000, PEERS_MAX = 1000, FIRST_EPHEMERAL_PORT = 32768 };
 
 #define REMOVE_FILES "rm -f \"$0\" \"$0\".*"
 
@@ -18,29 +19,73 @@ const char *fault_script_id(arena_t *arena, const char *name) {
 
 // ---- lost packets -------------------------------------------------------------------------------
 
-static void add_rule(text_t *rules, const char *device, const char *peers, uint32_t per_mille) {
-    text_addf(rules, "%s != \"lo\" meta nfproto @active%s", device, peers);
-    if (per_mille < PER_MILLE) text_addf(rules, " numgen random mod %d < %u", PER_MILLE, per_mille);
-    text_add(rules, " drop\n");
+// One direction of packets, with nft's words for the other end and for the pod's own end.
+typedef struct {
+    const char *hook, *device, *far_address, *far_port, *own_port;
+} packet_way_t;
+
+// These hooks also get the packets that a pod forwards.
+static const packet_way_t incoming = {"prerouting", "iifname", "saddr", "sport", "dport"},
+                          outgoing = {"postrouting", "oifname", "daddr", "dport", "sport"};
+
+static const char *family_word(ip_family_t family) { return family == IP_V4 ? "ip" : "ip6"; }
+
+// Adds nothing for an empty list.
+static void add_set_rule(text_t *rules, const char *key, const text_t *list) {
+    if (list->len) text_addf(rules, "%s { %s } goto lose\n", key, list->at);
 }
 
-static void add_chain(text_t *rules, const Api__PodFault *fault, bool is_input) {
-    const char *device = is_input ? "iifname" : "oifname";
-    text_addf(rules, "chain %1$s {\ntype filter hook %1$s priority raw\n",
-              is_input ? "input" : "output");
-    if (!fault->has_peers) add_rule(rules, device, "", fault->per_mille);
-    for (ip_family_t family = IP_V4; fault->has_peers && family <= IP_V6; family++) {
-        text_t list = {.arena = rules->arena};
-        for (size_t i = 0; i < fault->n_peers; i++)
-            if (ip_parse(fault->peers[i]).family == family)
-                text_addf(&list, "%s%s", list.len ? ", " : "",
-                          ip_print(rules->arena, ip_parse(fault->peers[i])));
-        if (list.len)
-            add_rule(rules, device,
-                     arena_printf(rules->arena, " %s %s { %s }", family == IP_V4 ? "ip" : "ip6",
-                                  is_input ? "saddr" : "daddr", list.at),
-                     fault->per_mille);
+static int protocol_number(const char *name) {
+    return streq(name, "UDP") ? IPPROTO_UDP : streq(name, "SCTP") ? IPPROTO_SCTP : IPPROTO_TCP;
+}
+
+// IP_NONE takes the entrances that are open at every address.
+static void add_entrances(text_t *rules, const Api__PodFault *fault, const packet_way_t *way,
+                          ip_family_t family) {
+    text_t list = {.arena = rules->arena}, key = {.arena = rules->arena};
+    for (size_t i = 0; i < fault->n_entrances; i++) {
+        const Api__PodEntrance *one = fault->entrances[i];
+        const ip_t ip = ip_parse(one->address);
+        if (ip.family != family) continue;
+        text_addf(&list, "%s%d . %u", list.len ? ", " : "", protocol_number(one->protocol),
+                  one->port);
+        if (family) text_addf(&list, " . %s", ip_print(rules->arena, ip));
     }
+    text_addf(&key, "meta l4proto . th %s", way->far_port);
+    if (family) text_addf(&key, " . %s %s", family_word(family), way->far_address);
+    add_set_rule(rules, key.at, &list);
+}
+
+static void add_peers(text_t *rules, const Api__PodFault *fault, const packet_way_t *way,
+                      ip_family_t family) {
+    text_t list = {.arena = rules->arena};
+    for (size_t i = 0; i < fault->n_peers; i++)
+        if (ip_parse(fault->peers[i]).family == family)
+            text_addf(&list, "%s%s", list.len ? ", " : "",
+                      ip_print(rules->arena, ip_parse(fault->peers[i])));
+    add_set_rule(rules, arena_printf(rules->arena, "%s %s", family_word(family), way->far_address),
+                 &list);
+}
+
+// Both ends of a direct connection have a rule for its packets, but a probability must apply once.
+// So the caller, which has the ephemeral port, leaves them to the other end.
+static void add_cut(text_t *rules, const Api__PodFault *fault, const packet_way_t *way) {
+    for (ip_family_t family = IP_NONE; family <= IP_V6; family++)
+        add_entrances(rules, fault, way, family);
+    if (fault->per_mille < PER_MILLE)
+        text_addf(rules, "meta l4proto { tcp, udp } th %1$s >= %3$d th %2$s < %3$d return\n",
+                  way->own_port, way->far_port, FIRST_EPHEMERAL_PORT);
+    for (ip_family_t family = IP_V4; family <= IP_V6; family++)
+        add_peers(rules, fault, way, family);
+}
+
+static void add_chain(text_t *rules, const Api__PodFault *fault, const packet_way_t *way) {
+    text_addf(rules, "chain %1$s {\ntype filter hook %1$s priority raw\n%2$s \"lo\" return\n",
+              way->hook, way->device);
+    if (fault->has_peers)
+        add_cut(rules, fault, way);
+    else
+        text_add(rules, "goto lose\n");
     text_add(rules, "}\n");
 }
 
@@ -51,8 +96,12 @@ static fault_commands_t lose_packets(arena_t *arena, const Api__PodFault *fault)
               "nft 'table inet %1$s {\nset active {\ntype nf_proto\nflags timeout\n"
               "elements = { ipv4 timeout %2$us%3$ums, ipv6 timeout %2$us%3$ums }\n}\n",
               id, fault->for_ms / 1000, fault->for_ms % 1000);
-    add_chain(&rules, fault, true);
-    if (!fault->only_incoming) add_chain(&rules, fault, false);
+    text_add(&rules, "chain lose {\nmeta nfproto @active");
+    if (fault->per_mille < PER_MILLE)
+        text_addf(&rules, " numgen random mod %d < %u", PER_MILLE, fault->per_mille);
+    text_add(&rules, " drop\n}\n");
+    if (!fault->only_outgoing) add_chain(&rules, fault, &incoming);
+    if (!fault->only_incoming) add_chain(&rules, fault, &outgoing);
     text_add(&rules, "}'");
     return (fault_commands_t){.begin = rules.at,
                               .end = arena_printf(arena, "nft delete table inet %s", id)};
@@ -106,8 +155,10 @@ void fault_script_print_end(text_t *out, const char *name, const char *action) {
 
 err_t fault_script_print(text_t *out, const Api__PodFault *fault, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    if (!fault->for_ms || fault->for_ms > FAULT_FOR_MAX_MS || fault->n_peers > PEERS_MAX)
-        return why_set(why, ERR_BAD_REQUEST, "a fault lasts up to an hour, and has up to %d peers",
+    if (!fault->for_ms || fault->for_ms > FAULT_FOR_MAX_MS ||
+        fault->n_peers + fault->n_entrances > PEERS_MAX)
+        return why_set(why, ERR_BAD_REQUEST,
+                       "a fault lasts up to an hour, and a cut closes up to %d addresses and ports",
                        PEERS_MAX);
     const fault_commands_t commands = commands_of(&arena, fault);
     if (!commands.begin)

@@ -25,6 +25,7 @@
 enum {
     HIGH_FD = 10, // above those that the script gets
     RULE_MAX_BYTES = 128 * 1024,
+    COMMAND_NAME_BYTES = 16,
     CHECK_MS = 500,    // while there are faults
     OVERDUE_MS = 5000, // a fault's time begins a little after its rule was written
 };
@@ -184,6 +185,16 @@ static void on_fd(actor_t *me, stream_t *s, int fd, uint32_t events) {
                code ? arena_strndup(actor_arena(me), said, strcspn(said, "\n")) : NULL);
 }
 
+// With gVisor or Kata, the node's kernel has neither the pod's processes nor its sockets. The
+// process of the sandbox is then a program of that runtime.
+static bool has_own_kernel(actor_t *me, const stream_t *s, uint32_t pid) {
+    char name[COMMAND_NAME_BYTES];
+    return order_of(me, s)->fault->has_runtime_class &&
+           !(fs_read_start(arena_printf(actor_arena(me), "/proc/%u/comm", pid), name,
+                           sizeof name) &&
+             has_prefix(name, "pause"));
+}
+
 static void on_task(actor_t *me, stream_t *s, stream_step_t step, const void *body) {
     const Containerd__GetResponse *task = body;
     why_t why;
@@ -191,7 +202,10 @@ static void on_task(actor_t *me, stream_t *s, stream_step_t step, const void *bo
     const uint32_t pid = task->process ? task->process->pid : 0;
     const char *kind = namespace_of(order_of(me, s)->fault->action);
     s->in = open_own_namespace(me, s, pid, kind);
-    if (s->in < 0)
+    if (has_own_kernel(me, s, pid))
+        stream_end(me, s, ERR_BAD_REQUEST,
+                   "its runtime gives the pod a kernel of its own, so it can only be killed");
+    else if (s->in < 0)
         stream_end(me, s, ERR_BAD_REQUEST,
                    streq(kind, "ipc") ? "the pod has no IPC namespace of its own"
                                       : "the pod has no network of its own");

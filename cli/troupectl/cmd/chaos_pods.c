@@ -49,18 +49,22 @@ static int perform(ctl_t *ctl, const pod_strikes_t *strikes, text_t *hit) {
 int chaos_pods_inject(ctl_t *ctl, const Actor__FaultRule *rule, const char *const *targets,
                       size_t len) {
     pod_strikes_t *all = ARENA_ARRAY(&ctl->arena, pod_strikes_t, len);
-    objects_t pods;
+    objects_t pods, services;
     failure_t failure;
     why_t why;
-    if (ctl_list(ctl, &pod_kind, "", NULL, "status.phase=Running", &pods, &failure))
+    if (ctl_list(ctl, &pod_kind, "", NULL, "status.phase=Running", &pods, &failure) ||
+        ctl_list(ctl, &service_kind, "", NULL, NULL, &services, &failure))
         return refuse_failure(&failure);
     for (size_t i = 0; i < len; i++) {
-        const pod_strikes_view_t view = {.rule = rule,
-                                         .target = targets[i],
-                                         .pods = (const Core__Pod *const *)(const void *)pods.at,
-                                         .pods_len = pods.len,
-                                         .draw = rng_seed_from_kernel(),
-                                         .number = i};
+        const pod_strikes_view_t view = {
+            .rule = rule,
+            .target = targets[i],
+            .pods = (const Core__Pod *const *)(const void *)pods.at,
+            .pods_len = pods.len,
+            .services = (const Core__Service *const *)(const void *)services.at,
+            .services_len = services.len,
+            .draw = rng_seed_from_kernel(),
+            .number = i};
         if (pod_strikes_plan(&ctl->arena, &view, &all[i], &why))
             return refuse("target %s: %s", targets[i], why.text);
     }

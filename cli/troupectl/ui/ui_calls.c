@@ -72,15 +72,17 @@ static bool read_ms(const ui_work_t *w, const char *name, int64_t max_ms, uint32
 }
 
 static void strike_pods(actor_t *me, ui_work_t *w, const char *target) {
-    records_t pods;
+    records_t pods, services;
     pod_strikes_t strikes;
     why_t why;
-    if (!ui_objects_read(me, &pod_kind, &pods))
-        return fail(me, w, FAILED, "the pods are not listed yet");
+    if (!ui_objects_read(me, &pod_kind, &pods) || !ui_objects_read(me, &service_kind, &services))
+        return fail(me, w, FAILED, "the pods and Services are not listed yet");
     const pod_strikes_view_t view = {.rule = &w->rule,
                                      .target = target,
                                      .pods = records_objects(actor_arena(me), pods),
                                      .pods_len = pods.len,
+                                     .services = records_objects(actor_arena(me), services),
+                                     .services_len = services.len,
                                      .draw = rng_next(actor_rng(me))};
     if (pod_strikes_plan(actor_arena(me), &view, &strikes, &why))
         return fail(me, w, FAILED, why.text);

@@ -33,6 +33,10 @@ static void watch_all(actor_t *me) {
         informer_spec_t spec = {.kind = kinds[i], .tag = module_tag(MODULE_OBJECTS, i + 1)};
         informer_subscribe(informers_add(&o->informers, &spec), on_change, me);
     }
+    // A cut between pods needs the Services. The page does not show them.
+    (void)informers_add(&o->informers, &(informer_spec_t){.kind = &service_kind,
+                                                          .tag = module_tag(MODULE_OBJECTS,
+                                                                            LENGTH_OF(kinds) + 1)});
     o->nodes = o->informers.all.at[0];
     informers_start(&o->informers, me);
 }

@@ -5,6 +5,7 @@
 #include "runtime/api/helpers/troupe/pod_holdings.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"
+#include "runtime/client/chaos/pod_entrances.h"
 
 enum { PER_MILLE = 1000 };
 
@@ -61,26 +62,45 @@ static err_t check_own_network(const pod_side_t *side, why_t *why) {
     return ERR_OK;
 }
 
-// `peers` NULL: the fault is for all packets.
-static void add_strikes(arena_t *arena, const pod_strikes_view_t *view, const pod_side_t *side,
-                        const pod_side_t *peers, pod_strikes_t *strikes) {
+// Returns what the faults of all pods of one side have in common. `peers` NULL: the fault is for
+// all packets. A cut in one direction begins at the side that `sends`.
+static Api__PodFault describe_fault(arena_t *arena, const pod_strikes_view_t *view,
+                                    const pod_side_t *peers, bool sends) {
     const Actor__FaultRule *rule = view->rule;
     const bool loses_some = rule->kind == ACTOR__FAULT_RULE__KIND__DROP && rule->probability > 0;
+    Api__PodFault fault = API__POD_FAULT__INIT;
+    fault.action = fault_kind_name(rule->kind);
+    fault.for_ms = rule->for_ms;
+    fault.per_mille = loses_some ? 1 + (uint32_t)(rule->probability * (PER_MILLE - 1)) : PER_MILLE;
+    fault.only_incoming = !rule->both_ways && !sends;
+    fault.only_outgoing = !rule->both_ways && sends;
+    fault.delay_ms = rule->delay_ms;
+    fault.jitter_ms = rule->jitter_ms;
+    fault.has_peers = peers != NULL;
+    if (peers)
+        pod_entrances_find(arena,
+                           &(pod_entrances_view_t){.pods = peers->at,
+                                                   .pods_len = peers->len,
+                                                   .services = view->services,
+                                                   .services_len = view->services_len},
+                           &fault);
+    return fault;
+}
+
+static void add_strikes(arena_t *arena, const pod_strikes_view_t *view, const pod_side_t *side,
+                        const pod_side_t *peers, bool sends, pod_strikes_t *strikes) {
+    const Actor__FaultRule *rule = view->rule;
+    const Api__PodFault common = describe_fault(arena, view, peers, sends);
     for (size_t i = 0; i < side->len; i++) {
         pod_strike_t *strike = &strikes->at[strikes->len++];
         strike->pod = side->at[i];
         if (rule->kind == ACTOR__FAULT_RULE__KIND__KILL) continue;
         Api__PodExec *order = MSG_NEW(arena, Api__PodExec, api__pod_exec__descriptor);
         Api__PodFault *fault = MSG_NEW(arena, Api__PodFault, api__pod_fault__descriptor);
+        *fault = common;
+        fault->has_runtime_class =
+            strike->pod->spec && !is_empty(strike->pod->spec->runtimeclassname);
         fault->name = arena_printf(arena, "%s/%zu.%zu", rule->name, view->number + 1, strikes->len);
-        fault->action = fault_kind_name(rule->kind);
-        fault->for_ms = rule->for_ms;
-        fault->per_mille =
-            loses_some ? 1 + (uint32_t)(rule->probability * (PER_MILLE - 1)) : PER_MILLE;
-        fault->only_incoming = !rule->both_ways;
-        fault->delay_ms = rule->delay_ms;
-        fault->jitter_ms = rule->jitter_ms;
-        fault->has_peers = peers != NULL;
         pod_holdings_add(arena, strike->pod, peers ? peers->at : NULL, peers ? peers->len : 0,
                          fault);
         order->namespace_ = strike->pod->metadata->namespace_;
@@ -90,8 +110,8 @@ static void add_strikes(arena_t *arena, const pod_strikes_view_t *view, const po
     }
 }
 
-// A pod sees the address of a Service, not that of the pod behind it. So both sides of a cut get
-// rules: the side that was called knows its caller.
+// Address translation hides one end of a connection from the other: a Service hides the pod that is
+// called, and an entrance also hides the caller. So both sides of a cut get rules.
 err_t pod_strikes_plan(arena_t *arena, const pod_strikes_view_t *view, pod_strikes_t *ret_strikes,
                        why_t *why) {
     experiment_target_t target;
@@ -106,8 +126,7 @@ err_t pod_strikes_plan(arena_t *arena, const pod_strikes_view_t *view, pod_strik
     if (!err) err = check_own_network(&second, why);
     if (err) return err;
     *ret_strikes = (pod_strikes_t){.at = ARENA_ARRAY(arena, pod_strike_t, first.len + second.len)};
-    if (!target.is_link || view->rule->both_ways)
-        add_strikes(arena, view, &first, target.is_link ? &second : NULL, ret_strikes);
-    add_strikes(arena, view, &second, &first, ret_strikes);
+    add_strikes(arena, view, &first, target.is_link ? &second : NULL, target.is_link, ret_strikes);
+    if (target.is_link) add_strikes(arena, view, &second, &first, false, ret_strikes);
     return ERR_OK;
 }

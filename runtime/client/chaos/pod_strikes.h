@@ -33,6 +33,8 @@ typedef struct {
     const char *target;
     const Core__Pod *const *pods;
     size_t pods_len;
+    const Core__Service *const *services; // only a cut between two sets needs them
+    size_t services_len;
     size_t number; // tells the targets of one rule apart
     uint64_t draw; // chooses among the pods of a pattern
 } pod_strikes_view_t;

@@ -30,7 +30,7 @@ typedef struct {
     bool is_whole;                             // the body has ended, in time for the timeout
     bool is_answered;                          // also with a good code: see `needs_success`
     bool is_available;                         // also in time for URL_MONITOR_SLOW_MS
-    char location[URL_MONITOR_LOCATION_BYTES]; // of a redirect, cut to fit
+    char location[URL_MONITOR_LOCATION_BYTES]; // a redirect's target, cut to fit
 } url_result_t;
 
 typedef struct {

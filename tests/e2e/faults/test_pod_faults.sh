@@ -38,6 +38,37 @@ check "and for no other pod" reaches other-0 db
 ctl chaos clear > /dev/null
 soon "clear ends it" reaches web-0 db
 check "and its rule" has_no_faults
+ctl apply -f - > /dev/null << 'Y'
+{apiVersion: v1, kind: Service, metadata: {name: outer}, spec: {type: LoadBalancer, selector: {app: port}, ports: [{port: 7100, targetPort: 80, nodePort: 30100}]}}
+---
+{apiVersion: v1, kind: Pod, metadata: {name: port, labels: {app: port}}, spec: {terminationGracePeriodSeconds: 0,
+ containers: [{name: c, image: busybox, command: [httpd, -f, -h, /etc], ports: [{containerPort: 80, hostPort: 7200}]}]}}
+Y
+await 30 ctl wait pod/port --for=condition=Ready
+node=$(ctl get pod port -o jsonpath='{.status.hostIP}')
+for port in 30100 7100 7200; do await 30 reaches web-0 "$node:$port"; done
+await 30 shows "$node" ctl get service outer
+for way in '' --one-way; do
+    ctl chaos partition pods/default/app=web:pods/default/app=port --for=1h $way > /dev/null
+    for entrance in 'node port:30100' 'load balancer:7100' 'host port:7200'; do
+        check "a cut${way:+ in one direction} holds through a ${entrance%:*}" is_cut web-0 "$node:${entrance#*:}"
+    done
+    check "other pods get through" reaches other-0 "$node:30100"
+    ctl chaos clear > /dev/null; await 20 reaches web-0 "$node:30100"
+done
+ctl chaos partition pods/default/app=port:pods/default/app=web --for=1h --one-way > /dev/null
+check "a cut in one direction also loses the answers through a Service" is_cut web-0 outer:7100
+ctl chaos clear > /dev/null; await 20 reaches web-0 outer:7100
+ctl chaos drop pods/default/app=web:pods/default/app=port --probability=0.5 --for=1h > /dev/null
+address_of() { ctl get pod "$1" -o jsonpath='{.status.podIP}'; }
+nsenter --net="$(pod_network "$(address_of web-0)")" python3 -c 'import contextlib, socket, sys
+one = socket.socket(type=socket.SOCK_DGRAM)
+for _ in range(400):
+    with contextlib.suppress(PermissionError): one.sendto(b"x", (sys.argv[1], 81))' "$(address_of port)"
+# The limits are five standard deviations from 200. With the probability applied twice, 100 arrive.
+half_arrived() { ctl exec port -- cat /proc/net/snmp | awk '/^Udp: [0-9]/ {print n = $3} END {exit !(n > 150 && n < 250)}'; }
+soon "drop applies its probability once to each packet" half_arrived
+ctl chaos clear > /dev/null; ctl delete pod/port service/outer > /dev/null
 ctl chaos partition pods/default/app=web:pods/default/app=db --for=1h > /dev/null
 ctl chaos resume pods/default/app=web > /dev/null
 check "resume of one side ends the whole cut" has_no_faults

@@ -46,14 +46,10 @@ with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as s:
 P
 PYTHON=$(python3 -c 'import sys; print(sys.executable)')
 declare -A NETNS ADDRESS
-enter() { # NAMESPACE/NAME NODE
-    local name=${1#*/} file
+enter() { # NAMESPACE/NAME
+    local name=${1#*/}
     ADDRESS[$name]=$(field "$1" .status.podIP)
-    while read -r file; do
-        file=/proc/${INIT_PID[$2]}/root$file
-        [[ $(nsenter --net="$file" ip -o addr) = *" ${ADDRESS[$name]}/"* ]] && NETNS[$name]=$file && return
-    done < <(awk '$3 == "nsfs" && $2 ~ /cni-/ {print $2}' "/proc/${INIT_PID[$2]}/mounts")
-    not_ok "pod $1 has a network namespace"; exit 1
+    NETNS[$name]=$(pod_network "${ADDRESS[$name]}") || { not_ok "pod $1 has a network namespace"; exit 1; }
 }
 from() { nsenter --net="${NETNS[$1]}" "${@:2}"; }
 serve() { nsenter --net="${NETNS[$1]}" "$PYTHON" -IS "$WORK/peer.py" serve > /dev/null 2>&1 & JOBS+=($!); }
@@ -76,7 +72,7 @@ ctl create namespace shop > /dev/null; ctl create namespace ops > /dev/null; ctl
 { pod shop/db w1 db; pod shop/web w1 web; pod shop/near w1 other; pod shop/far w2 web; pod ops/watch w2 web; } > "$WORK/pods.yaml"
 await 10 ctl apply -f "$WORK/pods.yaml"
 check "pods start without policies" ctl wait --for=condition=Ready pod --all -A --timeout="$(limit_s 30)s"
-enter shop/db w1; enter shop/web w1; enter shop/near w1; enter shop/far w2; enter ops/watch w2
+enter shop/db; enter shop/web; enter shop/near; enter shop/far; enter ops/watch
 for h in m1 w1 w2; do NETNS[$h]=/run/netns/$LAB-$h ADDRESS[$h]=${IP_OF[$h]}; done
 NETNS[lan]=/run/netns/$LAB-lan ADDRESS[lan]=$NET.1
 for name in db far lan w1; do serve $name; done
@@ -183,7 +179,7 @@ check_first_packets new
 ctl chaos pause policy/w2 --for 5m > /dev/null
 pod shop/late w2 web "$(first_packets)" | ctl apply -f - > /dev/null
 check "while the actor is paused, a new pod waits" until_true 20 is_held shop/late "waiting for the rules of network policies"
-enter shop/late w2
+enter shop/late
 check "its address is closed" is_closed late lan 80
 allowed "other traffic flows" far db 5432
 ctl chaos resume policy/w2 > /dev/null

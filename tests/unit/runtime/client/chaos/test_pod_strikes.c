@@ -20,14 +20,36 @@ static const Core__Pod *pod_of(const char *ns, const char *app, int number, cons
                      ns, app, number, app, phase, number));
 }
 
+static const Core__Service *service_of(const char *ns, const char *fields) {
+    return (
+        const Core__Service *)build(&arena, &core__service__descriptor,
+                                    arena_printf(&arena, "metadata.namespace=%s; %s", ns, fields));
+}
+
 // Returns the names of the pods that are hit, or the error's text.
 static const char *hit(Actor__FaultRule__Kind kind, const char *target, uint64_t draw) {
     const Core__Pod *pods[] = {pod_of("a", "web", 1, "Running"), pod_of("a", "web", 2, "Running"),
                                pod_of("a", "web", 3, "Pending"), pod_of("b", "web", 4, "Running"),
                                pod_of("a", "db", 5, "Running")};
     build_into(&arena, (void *)pods[3], "spec.hostNetwork=true");
-    const pod_strikes_view_t view = {
-        .rule = &rule, .target = target, .pods = pods, .pods_len = LENGTH_OF(pods), .draw = draw};
+    build_into(&arena, (void *)pods[4],
+               "spec.containers[0].ports[0].hostPort=9000; status.hostIPs[0].ip=192.0.2.5");
+    const Core__Service *services[] = {
+        service_of("a",
+                   "spec.selector[app]=db; spec.ports[0].port=5432; spec.ports[0].nodePort=30001; "
+                   "spec.externalIPs[0]=192.0.2.1; status.loadBalancer.ingress[0].ip=192.0.2.2"),
+        service_of(
+            "a", "spec.ports[0].port=53; spec.ports[0].nodePort=30002; spec.ports[0].protocol=UDP"),
+        service_of("b",
+                   "spec.selector[app]=db; spec.ports[0].port=80; spec.ports[0].nodePort=30003"),
+        service_of("a", "spec.selector[app]=web; spec.ports[0].port=80")};
+    const pod_strikes_view_t view = {.rule = &rule,
+                                     .target = target,
+                                     .pods = pods,
+                                     .pods_len = LENGTH_OF(pods),
+                                     .services = services,
+                                     .services_len = LENGTH_OF(services),
+                                     .draw = draw};
     text_t names = {.arena = &arena};
     why_t why;
     rule.kind = kind;
@@ -68,8 +90,30 @@ Test(pod_strikes, each_side_of_a_cut_gets_the_addresses_of_the_other)
     cr_expect_eq(strikes.at[2].order->fault->n_peers, 2);
     cr_expect(strstr(strikes.at[2].order->fault->holdings, " 10.0.0.2\n"));
     rule.both_ways = false;
-    cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__PARTITION, cut, 0), "db-5");
-    cr_expect(strikes.at[0].order->fault->only_incoming);
+    cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__PARTITION, cut, 0), "web-1 web-2 db-5");
+    const Api__PodFault *sender = strikes.at[0].order->fault,
+                        *receiver = strikes.at[2].order->fault;
+    cr_expect(sender->only_outgoing && !sender->only_incoming);
+    cr_expect(receiver->only_incoming && !receiver->only_outgoing);
+}
+
+static const char *entrances_of(size_t strike) {
+    const Api__PodFault *fault = strikes.at[strike].order->fault;
+    text_t all = {.arena = &arena};
+    for (size_t i = 0; i < fault->n_entrances; i++)
+        text_addf(&all, "%s %s:%u;", fault->entrances[i]->protocol, fault->entrances[i]->address,
+                  fault->entrances[i]->port);
+    return text_str(&all);
+}
+
+Test(pod_strikes, a_cut_closes_the_ports_that_hide_the_sender)
+{
+    cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__PARTITION, "pods/a/app=web:pods/a/app=db", 0),
+                     "web-1 web-2 db-5");
+    cr_expect_str_eq(entrances_of(0), "TCP :30001;TCP 192.0.2.1:5432;TCP 192.0.2.2:5432;"
+                                      "UDP :30002;TCP 192.0.2.5:9000;");
+    cr_expect_str_eq(entrances_of(2), "UDP :30002;",
+                     "a Service without a selector may lead to any");
 }
 
 Test(pod_strikes, a_cut_spares_the_address_of_a_node)
