@@ -20,7 +20,7 @@
 #define RESOLV_CONF "/etc/resolv.conf"
 #define RUN         "/run/troupe"
 
-enum { PLAIN = MS_NOSUID | MS_NODEV | MS_NOEXEC };
+enum { PLAIN = MS_NOSUID | MS_NODEV | MS_NOEXEC, COMMAND_NAME_BYTES = 17, RETRY_S = 2 };
 
 // ---- mounts -------------------------------------------------------------------------------------
 static err_t mount_new(const char *type, const char *path, unsigned long flags, const char *options,
@@ -127,6 +127,37 @@ static err_t run(const char *const *argv, const char *log, why_t *why) {
     _exit(0);
 }
 
+// Reaps the children that have exited. Returns true if a signal has ended the supervisor. Its name
+// is that of the program, while its own children have other names.
+static bool reap_children(void) {
+    bool has_lost_supervisor = false;
+    for (siginfo_t child = {0};
+         !waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT) && child.si_pid; child.si_pid = 0) {
+        CLEANUP(free_charp) char *path = str_printf("/proc/%d/comm", child.si_pid);
+        char name[COMMAND_NAME_BYTES];
+        has_lost_supervisor |= child.si_code != CLD_EXITED &&
+                               fs_read_start(path, name, sizeof name) && streq(name, "troupe\n");
+        (void)waitpid(child.si_pid, NULL, 0);
+    }
+    return has_lost_supervisor;
+}
+
+// Starts Troupe again after a crash, as systemd does on a real machine. Returns on SIGTERM.
+static void supervise(const machine_init_t *init) {
+    const char *const up[] = {init->boot[0], "up", "-d", "--config-dir=" SITE_CONFIG, NULL};
+    sigset_t signals;
+    why_t why;
+    sigemptyset(&signals);
+    sigaddset(&signals, SIGTERM);
+    sigaddset(&signals, SIGCHLD);
+    sigprocmask(SIG_BLOCK, &signals, NULL);
+    for (bool is_down = false;;) {
+        is_down = (reap_children() || is_down) && run(up, "/var/log/boot.log", &why);
+        const struct timespec retry = {.tv_sec = RETRY_S};
+        if (sigtimedwait(&signals, NULL, is_down ? &retry : NULL) == SIGTERM) return;
+    }
+}
+
 [[noreturn]] void machine_init_run(const machine_init_t *init) {
     arena_t arena = {0};
     why_t why = {0};
@@ -140,11 +171,7 @@ static err_t run(const char *const *argv, const char *log, why_t *why) {
     if (!err) err = run(init->boot, "/var/log/boot.log", &why);
     if (!err) why = (why_t){0};
     if (write(init->socket_fd, &why, sizeof why) < 0) _exit(1);
+    supervise(init);
     (void)signal(SIGCHLD, SIG_IGN); // the kernel reaps
-    while (waitpid(-1, NULL, WNOHANG) > 0) continue;
-    sigset_t term;
-    sigemptyset(&term);
-    sigaddset(&term, SIGTERM);
-    while (sigwaitinfo(&term, NULL) != SIGTERM) continue;
     shut_down(&arena, init);
 }

@@ -16,8 +16,8 @@ static const char *text_at(arena_t *arena, const void *object, const char *path)
 }
 
 // ---- addresses ----------------------------------------------------------------------------------
-static bool has_ready_endpoint(arena_t *arena, const port_view_t *view,
-                               const Core__Service *service, const char *node) {
+static bool has_endpoint(arena_t *arena, const port_view_t *view, const Core__Service *service,
+                         const char *node, bool must_be_ready) {
     for (size_t i = 0; i < view->slices.len; i++) {
         const Discovery__EndpointSlice *slice = (const void *)view->slices.at[i];
         if (!streq(slice->metadata->namespace_, service->metadata->namespace_) ||
@@ -26,33 +26,47 @@ static bool has_ready_endpoint(arena_t *arena, const port_view_t *view,
             continue;
         for (size_t k = 0; k < slice->n_endpoints; k++)
             if (streq(or_empty(slice->endpoints[k]->nodename), node) &&
-                !streq(text_at(arena, slice->endpoints[k], "conditions.ready"), "false"))
+                (!must_be_ready ||
+                 !streq(text_at(arena, slice->endpoints[k], "conditions.ready"), "false")))
                 return true;
     }
     return false;
 }
 
-// Returns NULL unless the machine is up, and its Node is ready.
-static const Core__Node *find_usable(const port_view_t *view, const dev_switch_machine_t *machine) {
+// Returns NULL unless the machine is up and has a Node.
+static const Core__Node *find_node(const port_view_t *view, const dev_switch_machine_t *machine) {
     for (size_t i = 0; machine->is_up && i < view->nodes.len; i++) {
         const Core__Node *node = (const void *)view->nodes.at[i];
-        if (streq(node->metadata->name, machine->name) && node_is_ready(node->status)) return node;
+        if (streq(node->metadata->name, machine->name) && node->status) return node;
     }
     return NULL;
 }
 
-// Returns the address of the first machine that serves the Service, or any with NULL. "": none.
-static const char *node_for(arena_t *arena, const port_view_t *view, const Core__Service *service) {
+static const char *site_address_of(const Core__Node *node) {
+    for (size_t i = 0; i < node->status->n_addresses; i++)
+        if (has_prefix(or_empty(node->status->addresses[i]->address), SITE_PREFIX))
+            return node->status->addresses[i]->address;
+    return "";
+}
+
+static const char *find_serving(arena_t *arena, const port_view_t *view,
+                                const Core__Service *service, bool must_be_ready) {
     const bool is_local = service && streq(or_empty(service->spec->externaltrafficpolicy), "Local");
     for (size_t i = 0; i < view->machines->len; i++) {
-        const Core__Node *node = find_usable(view, &view->machines->at[i]);
-        if (!node || (is_local && !has_ready_endpoint(arena, view, service, node->metadata->name)))
+        const Core__Node *node = find_node(view, &view->machines->at[i]);
+        if (!node || !*site_address_of(node) || (must_be_ready && !node_is_ready(node->status)))
             continue;
-        for (size_t k = 0; k < node->status->n_addresses; k++)
-            if (has_prefix(or_empty(node->status->addresses[k]->address), SITE_PREFIX))
-                return node->status->addresses[k]->address;
+        if (!is_local || has_endpoint(arena, view, service, node->metadata->name, must_be_ready))
+            return site_address_of(node);
     }
     return "";
+}
+
+// Returns the address of the first machine that serves the Service, or any with NULL. "": none.
+// A master that is unplugged reports all other nodes as not ready, while their pods still serve.
+static const char *node_for(arena_t *arena, const port_view_t *view, const Core__Service *service) {
+    const char *ready = find_serving(arena, view, service, true);
+    return *ready ? ready : find_serving(arena, view, service, false);
 }
 
 // A status that lists the nodes may still have one that is down.

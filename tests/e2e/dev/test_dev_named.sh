@@ -128,11 +128,21 @@ soon "without a master, a node port leads to another machine" fetch 30080
 check "a machine can still be unplugged" ctl chaos unplug node/node-2 --for=1s
 check "and the master be switched on" ctl chaos resume node/node-1
 soon "which works" ctl exec p -- true
+ctl chaos unplug node/node-1 --for=10m > /dev/null
+await 60 ctl wait node/node-2 --for=condition=Ready=Unknown --timeout=5s
+soon "while the master is unplugged, a node port leads to another machine" fetch 30080
+ctl chaos resume node/node-1 > /dev/null
+await 60 ctl exec p -- true
+supervisor() { at troupe dev shell node-2 -- cat /run/troupe/troupe.pid; }
+before=$(supervisor)
 at troupe dev shell node-2 -- sh -c 'parent=$(cat /run/troupe/troupe.pid); kill -KILL "$parent" $(pgrep -P "$parent" -f actor-process)'
+has_new_supervisor() { supervisor | grep -vx "$before" && ctl exec p -- true; }
+soon "Troupe starts again on a machine after it was killed" has_new_supervisor
+at troupe dev shell node-2 -- troupe down > /dev/null
 await 30 prints_no_line '^kubelet/node-2' ctl get actors
-check "a machine whose Troupe has died can be rebooted" ctl chaos power-off node/node-2 --for=1s
+check "a machine whose Troupe is down can be rebooted" ctl chaos power-off node/node-2 --for=1s
 soon "and returns" shows kept ctl exec p -- cat /v/file
-at troupe dev shell node-1 -- sh -c 'parent=$(cat /run/troupe/troupe.pid); kill -KILL "$parent" $(pgrep -P "$parent" -f actor-process)'
+at troupe dev shell node-1 -- troupe down > /dev/null
 check "so can the only master" ctl chaos power-off node/node-1 --for=1s
 await 90 ctl exec p -- true
 state() { grep "^node-2 worker $1" "$CACHE/clusters/shop/states"; }

@@ -40,6 +40,11 @@ Test(port_plan, ports_lead_to_a_machine_that_is_ready)
     vec_done(&wanted);
     both[1].is_up = false;
     port_plan(&arena, &view, &wanted);
+    cr_expect_str_eq(wanted.at[1].address, site_machine_address(&arena, 0),
+                     "a Node may be not ready only because the master is unplugged");
+    vec_done(&wanted);
+    both[0].is_up = false;
+    port_plan(&arena, &view, &wanted);
     cr_assert_eq(wanted.len, 2, "they keep their ports of the computer");
     for (size_t i = 0; i < wanted.len; i++)
         cr_expect_str_empty(wanted.at[i].address,
