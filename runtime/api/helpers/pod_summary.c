@@ -74,6 +74,7 @@ static bool tell_init(teller_t *t, int *sidecar_restarts, int64_t *sidecar_last_
 // ---- the pod's own containers -------------------------------------------------------------------
 static void tell_containers(teller_t *t) {
     bool running = false;
+    const char *failure = NULL;
     for (size_t i = t->status->n_containerstatuses; i-- > 0;) {
         const Core__ContainerStatus *c = t->status->containerstatuses[i];
         count_restarts(c, &t->sum.restarts, &t->sum.last_restart_wall_ms);
@@ -82,13 +83,17 @@ static void tell_containers(teller_t *t) {
             t->sum.status = waiting_reason(c);
         } else if (end) {
             t->sum.status = end_text(t->arena, end);
+            if (end->exitcode) failure = t->sum.status;
         } else if (c->ready && c->state && c->state->running) {
             running = true;
             t->sum.ready++;
         }
     }
-    if (streq(t->sum.status, "Completed") && running)
-        t->sum.status = has_condition(t, "Ready") ? "Running" : "NotReady";
+    if (!streq(t->sum.status, "Completed")) return;
+    if (running && has_condition(t, "Ready"))
+        t->sum.status = "Running";
+    else if (failure || running)
+        t->sum.status = failure ? failure : "NotReady";
 }
 
 static void tell_phase(teller_t *t) {

@@ -126,6 +126,7 @@ Test(table, a_pods_status_is_kubectls)
         {"Succeeded", NULL, {0}, {"end:0:Completed"}, {0}, false, "Completed", "0/1"},
         {"Failed", NULL, {0}, {"end:1:Error"}, {0}, false, "Error", "0/1"},
         {"Failed", NULL, {0}, {"end:3"}, {0}, false, "ExitCode:3", "0/1"},
+        {"Failed", NULL, {0}, {"end:0:Completed", "end:1:Error"}, {0}, false, "Error", "0/2"},
         {"Failed", NULL, {0}, {"sig:9"}, {0}, false, "Signal:9", "0/1"},
         {"Failed", "Evicted", {0}, {"none"}, {0}, false, "Evicted", "0/1"},
         {"Running", NULL, {0}, {"end:0:Completed", "ready"}, {"Ready"}, false, "Running", "1/2"},
