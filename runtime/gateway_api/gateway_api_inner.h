@@ -14,7 +14,7 @@
 // A request costs a lookup for each label of its host and each segment of its path, up to these.
 enum { GATEWAY_API_LABELS_MAX = 10, GATEWAY_API_SEGMENTS_MAX = 32 };
 enum { GATEWAY_API_HTTP_PORT = 80, GATEWAY_API_HTTPS_PORT = 443 };
-enum { GATEWAY_API_LISTENERS_MAX = 64 }; // of one Gateway or ListenerSet
+enum { GATEWAY_API_LISTENERS_MAX = 64 }; // for one Gateway or ListenerSet
 
 typedef struct {
     arena_t *arena;
@@ -43,7 +43,7 @@ extern const gateway_api_mode_info_t gateway_api_modes[]; // by gateway_api_mode
 typedef struct gateway_api_match {
     const char *path;                 // as in the table
     const char *conditions, *actions; // steps, each after a "|"; the actions are those of its rule
-    size_t bytes;                     // of all steps
+    size_t bytes;                     // All steps together have this size.
     uint64_t rank;                    // higher ones go first; 0: it has no condition
     bool is_terminated;               // it is for the listeners that end the TLS of a TLSRoute
     struct gateway_api_match *next;

@@ -30,7 +30,7 @@ typedef struct {
     char *statuses;            // CRI's folder of containers on the disk; owned
     grpc_done_fn *on_searched; // gets `me`; after an error the next search goes on
     map_t containers;          // by id; during a search also those that it has not examined
-    uint64_t call;             // of the search; 0: none runs
+    uint64_t call;             // The running search has this call; 0: none runs.
     size_t unreadable;         // counts those that are not loaded, and missing in `containers`
     bool has_ids, is_searched;
 } unloaded_t;
