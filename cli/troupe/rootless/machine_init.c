@@ -20,7 +20,7 @@
 #define RESOLV_CONF "/etc/resolv.conf"
 #define RUN         "/run/troupe"
 
-enum { PLAIN = MS_NOSUID | MS_NODEV | MS_NOEXEC, COMMAND_NAME_BYTES = 17, RETRY_S = 2 };
+enum { PLAIN = MS_NOSUID | MS_NODEV | MS_NOEXEC, RETRY_S = 2 };
 
 // ---- mounts -------------------------------------------------------------------------------------
 static err_t mount_new(const char *type, const char *path, unsigned long flags, const char *options,
@@ -127,18 +127,12 @@ static err_t run(const char *const *argv, const char *log, why_t *why) {
     _exit(0);
 }
 
-// Reaps the children that have exited. Returns true if a signal has ended the supervisor. Its name
-// is that of the program, while its own children have other names.
+// Reaps the children that have exited. Returns true if a signal has ended the supervisor.
 static bool reap_children(void) {
     bool has_lost_supervisor = false;
-    for (siginfo_t child = {0};
-         !waitid(P_ALL, 0, &child, WEXITED | WNOHANG | WNOWAIT) && child.si_pid; child.si_pid = 0) {
-        CLEANUP(free_charp) char *path = str_printf("/proc/%d/comm", child.si_pid);
-        char name[COMMAND_NAME_BYTES];
-        has_lost_supervisor |= child.si_code != CLD_EXITED &&
-                               fs_read_start(path, name, sizeof name) && streq(name, "troupe\n");
-        (void)waitpid(child.si_pid, NULL, 0);
-    }
+    int status;
+    for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;)
+        has_lost_supervisor |= WIFSIGNALED(status) && pid == fs_number_after(RUN "/troupe.pid", "");
     return has_lost_supervisor;
 }
 
