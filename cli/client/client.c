@@ -509,8 +509,8 @@ static err_t wait_connected(client_t *c, const client_options_t *o, why_t *why) 
     if (is_gone && dev_shell_is_socket(o->socket))
         return why_set(why, ERR_UNAVAILABLE,
                        "no master of this cluster of `troupe dev` runs. One that a fault has turned "
-                       "off boots when its time is over. `troupectl chaos power-off node/NAME` reboots "
-                       "any other");
+                       "off boots when its time is over, or after `troupectl chaos clear`. `troupectl "
+                       "chaos power-off node/NAME` reboots any other");
     if (is_gone)
         return why_set(
             why, ERR_UNAVAILABLE,

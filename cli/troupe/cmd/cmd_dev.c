@@ -144,9 +144,11 @@ static err_t find_kept(dev_flags_t *f, why_t *why) {
         was.shape.has_controllers == o->shape.has_controllers)
         return dev_record_check_data(&f->arena, o->folder, &was, why);
     return why_set(why, ERR_EXISTS,
-                   "the cluster %s exists with other options; run `troupe dev start %s`, or "
-                   "`troupe dev delete %s`",
-                   f->name, f->name, f->name);
+                   "the cluster %s exists with other options: --masters=%lld --nodes=%lld%s%s. Add "
+                   "these, or run `troupe dev start %s`",
+                   f->name, (long long)was.shape.masters, (long long)was.shape.nodes,
+                   was.shape.has_containers ? " --containers" : "",
+                   was.shape.has_controllers ? "" : " --controllers=false", f->name);
 }
 
 static err_t complete_flags(dev_flags_t *f, why_t *why) {

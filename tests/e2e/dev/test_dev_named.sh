@@ -27,7 +27,7 @@ check "it stops" dev stop sim
 check "with all its processes" has_no_process
 check_text "and is listed" '^sim +simulated .* stopped' "$(dev list)"
 check_text "env says how to go on" 'troupe dev start sim' "$(dev env sim)"
-check_text "other options are refused" 'exists with other options' "$(dev --name sim --masters=3)"
+check_text "other options are refused" 'exists with other options: --masters=1 --nodes=[0-9]+\. Add these' "$(dev --name sim --masters=3)"
 check "it starts" dev start sim
 check "with its objects" ctl rollout status deployment/web
 check_same "at its address" "$server" "$(grep server: "$config")"
