@@ -1,6 +1,7 @@
 #include "runtime/client/chaos/pod_strikes.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/helpers/troupe/pod_holdings.h"
 #include "runtime/api/message/msg.h"
@@ -10,7 +11,7 @@
 enum { PER_MILLE = 1000 };
 
 typedef struct {
-    const Core__Pod *at[POD_STRIKES_MAX];
+    const Core__Pod *at[2 * POD_STRIKES_MAX]; // both sides of a cut fit
     size_t len;
 } pod_side_t;
 
@@ -62,6 +63,19 @@ static err_t check_own_network(const pod_side_t *side, why_t *why) {
     return ERR_OK;
 }
 
+static err_t check_effect(const Actor__FaultRule *rule, const pod_side_t *first,
+                          const pod_side_t *second, why_t *why) {
+    for (size_t i = 0; rule->kind == ACTOR__FAULT_RULE__KIND__KILL && i < first->len; i++)
+        if (pod_is_mirror(&first->at[i]->base))
+            return why_set(why, ERR_BAD_REQUEST,
+                           "the pod %s is static, so deleting it would not end it; use pause",
+                           first->at[i]->metadata->name);
+    if (first->len == 1 && second->len == 1 && first->at[0] == second->at[0])
+        return why_set(why, ERR_BAD_REQUEST, "both sides of the cut are only the pod %s",
+                       first->at[0]->metadata->name);
+    return ERR_OK;
+}
+
 // Returns what the faults of all pods of one side have in common. `peers` NULL: the fault is for
 // all packets. A cut in one direction begins at the side that `sends`.
 static Api__PodFault describe_fault(arena_t *arena, const pod_strikes_view_t *view,
@@ -110,8 +124,31 @@ static void add_strikes(arena_t *arena, const pod_strikes_view_t *view, const po
     }
 }
 
+static bool has_pod(const pod_side_t *side, const Core__Pod *pod) {
+    for (size_t i = 0; i < side->len; i++)
+        if (side->at[i] == pod) return true;
+    return false;
+}
+
 // Address translation hides one end of a connection from the other: a Service hides the pod that is
-// called, and an entrance also hides the caller. So both sides of a cut get rules.
+// called, and an entrance also hides the caller. So both sides of a cut get rules. A pod of both
+// sides gets one for each direction only, since a second would apply the probability again.
+static void add_cut(arena_t *arena, const pod_strikes_view_t *view, const pod_side_t *first,
+                    const pod_side_t *second, pod_strikes_t *strikes) {
+    pod_side_t only_first = {0}, only_second = {0}, both = {0}, all = *first;
+    for (size_t i = 0; i < first->len; i++) {
+        pod_side_t *to =
+            view->rule->both_ways && has_pod(second, first->at[i]) ? &both : &only_first;
+        to->at[to->len++] = first->at[i];
+    }
+    for (size_t i = 0; i < second->len; i++)
+        if (!has_pod(&both, second->at[i]))
+            only_second.at[only_second.len++] = all.at[all.len++] = second->at[i];
+    add_strikes(arena, view, &only_first, second, true, strikes);
+    if (both.len) add_strikes(arena, view, &both, &all, true, strikes);
+    add_strikes(arena, view, &only_second, first, false, strikes);
+}
+
 err_t pod_strikes_plan(arena_t *arena, const pod_strikes_view_t *view, pod_strikes_t *ret_strikes,
                        why_t *why) {
     experiment_target_t target;
@@ -124,9 +161,12 @@ err_t pod_strikes_plan(arena_t *arena, const pod_strikes_view_t *view, pod_strik
     if (!err && target.is_link) err = find_side(arena, view, &target.second, true, &second, why);
     if (!err && target.is_link) err = check_own_network(&first, why);
     if (!err) err = check_own_network(&second, why);
+    if (!err) err = check_effect(view->rule, &first, &second, why);
     if (err) return err;
     *ret_strikes = (pod_strikes_t){.at = ARENA_ARRAY(arena, pod_strike_t, first.len + second.len)};
-    add_strikes(arena, view, &first, target.is_link ? &second : NULL, target.is_link, ret_strikes);
-    if (target.is_link) add_strikes(arena, view, &second, &first, false, ret_strikes);
+    if (target.is_link)
+        add_cut(arena, view, &first, &second, ret_strikes);
+    else
+        add_strikes(arena, view, &first, NULL, false, ret_strikes);
     return ERR_OK;
 }

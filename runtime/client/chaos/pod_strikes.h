@@ -40,6 +40,6 @@ typedef struct {
 } pod_strikes_view_t;
 
 // The result is in the arena, and borrows the pods. ERR_NOT_FOUND: no running pod matches.
-// ERR_BAD_REQUEST: pods cannot have this fault, or there are too many.
+// ERR_BAD_REQUEST: pods cannot have this fault, it would have no effect, or there are too many.
 err_t pod_strikes_plan(arena_t *arena, const pod_strikes_view_t *view, pod_strikes_t *ret_strikes,
                        why_t *why) MUST_USE;

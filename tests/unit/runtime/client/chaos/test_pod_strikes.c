@@ -28,10 +28,12 @@ static const Core__Service *service_of(const char *ns, const char *fields) {
 
 // Returns the names of the pods that are hit, or the error's text.
 static const char *hit(Actor__FaultRule__Kind kind, const char *target, uint64_t draw) {
-    const Core__Pod *pods[] = {pod_of("a", "web", 1, "Running"), pod_of("a", "web", 2, "Running"),
-                               pod_of("a", "web", 3, "Pending"), pod_of("b", "web", 4, "Running"),
-                               pod_of("a", "db", 5, "Running")};
+    const Core__Pod *pods[] = {
+        pod_of("a", "web", 1, "Running"), pod_of("a", "web", 2, "Running"),
+        pod_of("a", "web", 3, "Pending"), pod_of("b", "web", 4, "Running"),
+        pod_of("a", "db", 5, "Running"),  pod_of("c", "static", 6, "Running")};
     build_into(&arena, (void *)pods[3], "spec.hostNetwork=true");
+    build_into(&arena, (void *)pods[5], "metadata.annotations[kubernetes.io/config.mirror]=x");
     build_into(&arena, (void *)pods[4],
                "spec.containers[0].ports[0].hostPort=9000; status.hostIPs[0].ip=192.0.2.5");
     const Core__Service *services[] = {
@@ -123,4 +125,27 @@ Test(pod_strikes, a_cut_spares_the_address_of_a_node)
                      refusal);
     cr_expect_str_eq(hit(ACTOR__FAULT_RULE__KIND__DROP, "pods/a/app=db:pods/b/app=web", 0),
                      refusal);
+}
+
+Test(pod_strikes, a_fault_without_effect_is_refused)
+{
+    cr_expect(strstr(hit(ACTOR__FAULT_RULE__KIND__KILL, "pods/c/app=static", 0), "is static"));
+    cr_expect_str_eq(hit(ACTOR__FAULT_RULE__KIND__PAUSE, "pods/c/app=static", 0), "static-6");
+    cr_expect_str_eq(hit(ACTOR__FAULT_RULE__KIND__PARTITION, "pods/a/app=db:pods/a/db-*", 0),
+                     "both sides of the cut are only the pod db-5");
+}
+
+Test(pod_strikes, a_pod_of_both_sides_loses_its_packets_once)
+{
+    const char *cut = "pods/a/app=web:pods/a/*-2";
+    rule.both_ways = true;
+    cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__DROP, cut, 0), "web-1 web-2");
+    cr_expect_eq(strikes.at[0].order->fault->n_peers, 1);
+    cr_expect_eq(strikes.at[1].order->fault->n_peers, 2);
+    cr_assert_str_eq(hit(ACTOR__FAULT_RULE__KIND__DROP, "pods/a/app=web:pods/a/*", 0),
+                     "web-1 web-2 db-5");
+    cr_expect_eq(strikes.at[0].order->fault->n_peers, 3);
+    cr_expect_eq(strikes.at[2].order->fault->n_peers, 2);
+    rule.both_ways = false;
+    cr_expect_str_eq(hit(ACTOR__FAULT_RULE__KIND__DROP, cut, 0), "web-1 web-2 web-2");
 }
