@@ -1,8 +1,11 @@
 #include "actors/chaos/client_route.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/load_balancer.h"
+
+enum { POD_FAULT_LATE_MS = 1000 }; // a pod's fault begins a little after its order
 
 // `node` "": any machine. A machine that boots is down until its kubelet reports.
 static bool has_fault(const client_route_view_t *view, const char *node, bool only_unplug) {
@@ -74,12 +77,15 @@ static bool is_translated(const Core__Service *service, ip_t ip) {
     return !load_balancer_is_on_nodes(service) && is_listed(service, ip);
 }
 
-static bool selects(const Core__Service *service, const Core__Pod *pod) {
+static bool is_endpoint(const Core__Service *service, const Core__Pod *pod) {
     for (size_t i = 0; i < service->spec->n_selector; i++) {
         const char *value = object_label(&pod->base, service->spec->selector[i]->key);
         if (!value || !streq(value, or_empty(service->spec->selector[i]->value))) return false;
     }
-    return streq(pod->metadata->namespace_, service->metadata->namespace_);
+    const Core__PodCondition *ready = pod_condition(pod, "Ready");
+    return streq(pod->metadata->namespace_, service->metadata->namespace_) &&
+           (service->spec->publishnotreadyaddresses ||
+            (ready && streq(or_empty(ready->status), "True")));
 }
 
 // With the policy Local, a node leads only its own packets to the pods of other nodes.
@@ -89,10 +95,7 @@ static bool is_dropped_by_master(const client_route_view_t *view, const Core__Se
         return false;
     for (size_t i = 0; i < view->pods_len; i++) {
         const Core__Pod *pod = view->pods[i];
-        if (!streq(or_empty(pod->spec->nodename), view->master) || !selects(service, pod)) continue;
-        const Core__PodCondition *ready = pod_condition(pod, "Ready");
-        if (service->spec->publishnotreadyaddresses ||
-            (ready && streq(or_empty(ready->status), "True")))
+        if (streq(or_empty(pod->spec->nodename), view->master) && is_endpoint(service, pod))
             return false;
     }
     return true;
@@ -128,25 +131,98 @@ static url_route_t enter_at_announcer(const client_route_view_t *view, const Cor
     return enter_at(view, service, port, node, route);
 }
 
+// ---- clients that stay with one pod -------------------------------------------------------------
+
+static bool has_cluster_ip(const Core__Service *service, ip_t ip) {
+    for (size_t i = 0; i < service->spec->n_clusterips; i++)
+        if (!ip_compare(ip_parse(service->spec->clusterips[i]), ip)) return true;
+    return false;
+}
+
+// Returns 0 if the pod has no port of that name.
+static int32_t find_target_port(const Core__ServicePort *port, const Core__Pod *pod) {
+    const Intstr__IntOrString *target = port->targetport;
+    if (!target || !target->type) return target && target->intval ? target->intval : port->port;
+    const Core__PodSpec *spec = pod->spec;
+    for (size_t i = 0; i < spec->n_containers + spec->n_initcontainers; i++) {
+        const Core__Container *c = i < spec->n_containers
+                                       ? spec->containers[i]
+                                       : spec->initcontainers[i - spec->n_containers];
+        for (size_t k = 0; k < c->n_ports; k++)
+            if (streq(or_empty(c->ports[k]->name), or_empty(target->strval)))
+                return c->ports[k]->containerport;
+    }
+    return 0;
+}
+
+// Returns the place of the pod's latest fault among the hits, from 1. 0: it has none now.
+static size_t find_pod_fault(const client_route_view_t *view, const Core__Pod *pod) {
+    CLEANUP(free_charp)
+    char *target =
+        str_printf(EXPERIMENT_PODS "%s/%s", pod->metadata->namespace_, pod->metadata->name);
+    for (size_t i = view->hits_len; i > 0; i--)
+        if (view->now_ms < view->hits[i - 1].end_ms + POD_FAULT_LATE_MS &&
+            streq(view->hits[i - 1].target, target))
+            return i;
+    return 0;
+}
+
+// Such a Service leads all requests of the master to the same pods, which may have no fault. So the
+// route is that of a client whose pod has one. It must not avoid an entrance that may be down.
+static url_route_t follow_hit_pod(const client_route_view_t *view, const Core__Service *service,
+                                  const Core__ServicePort *port, bool is_inside,
+                                  url_route_t route) {
+    const Core__ServiceSpec *spec = service->spec;
+    const bool ties_clients = streq(or_empty(spec->sessionaffinity), "ClientIP") ||
+                              (is_inside && streq(or_empty(spec->internaltrafficpolicy), "Local"));
+    if (!ties_clients || !spec->n_selector || route.closed) return route;
+    const bool needs_entrance = !is_inside && has_fault(view, "", false);
+    size_t worst = 0;
+    for (size_t i = 0; i < view->pods_len; i++) {
+        const Core__Pod *pod = view->pods[i];
+        if (!is_endpoint(service, pod) || pod->metadata->deletiontimestamp || !pod->status ||
+            is_empty(pod->spec->nodename))
+            continue;
+        const size_t rank = has_fault(view, pod->spec->nodename, false) ? SIZE_MAX
+                            : needs_entrance                            ? 0
+                                                                        : find_pod_fault(view, pod);
+        const uint16_t number = (uint16_t)find_target_port(port, pod);
+        for (size_t k = 0; rank > worst && number && k < pod->status->n_podips; k++) {
+            const ip_t ip = ip_parse(or_empty(pod->status->podips[k]->ip));
+            if (ip.family != route.ip.family) continue;
+            route = (url_route_t){.ip = ip, .port = number};
+            worst = rank;
+        }
+    }
+    return route;
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
+
 url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t port,
                               char **announcer) {
     const url_route_t direct = {.ip = ip, .port = port};
     if (has_fault(view, view->master, true))
         return (url_route_t){.closed = "the master that measures is unplugged"};
     const char *holder = find_node_with(view, ip);
-    const bool is_own = streq(holder, view->master);
     for (size_t i = 0; i < view->services_len; i++) {
         const Core__Service *service = view->services[i];
         if (object_label(&service->base, LOAD_BALANCER_PROXY_LABEL)) continue; // it has no rules
         for (size_t k = 0; k < service->spec->n_ports; k++) {
             const Core__ServicePort *one = service->spec->ports[k];
             if (!is_empty(one->protocol) && !streq(one->protocol, "TCP")) continue;
+            const bool is_inside = one->port == port && has_cluster_ip(service, ip);
+            url_route_t route = direct;
             if (one->port == port && is_translated(service, ip))
-                return *holder ? enter_at(view, service, one, holder, direct)
-                               : enter_at_announcer(view, service, one, direct, announcer);
-            if (is_own && (one->nodeport == port ||
-                           (one->port == port && load_balancer_is_on_nodes(service))))
-                return enter_at(view, service, one, holder, direct);
+                route = *holder ? enter_at(view, service, one, holder, direct)
+                                : enter_at_announcer(view, service, one, direct, announcer);
+            else if (*holder && (one->nodeport == port ||
+                                 (one->port == port && load_balancer_is_on_nodes(service))))
+                route = streq(holder, view->master) ? enter_at(view, service, one, holder, direct)
+                                                    : direct;
+            else if (!is_inside)
+                continue;
+            return follow_hit_pod(view, service, one, is_inside, route);
         }
     }
     return direct;

@@ -18,7 +18,8 @@ typedef struct {
 } client_route_view_t;
 
 // Leads through the node port of the machine at which a client enters. If the master cannot take a
-// client's way, the route is closed while a fault may have cut that way. `announcer` is the last
-// node that could take the address. The caller keeps it between calls, from NULL on, and frees it.
+// client's way, the route is closed while a fault may have cut that way. If the Service ties
+// clients to pods, it leads to a pod with a fault. `announcer` is the last node that could take the
+// address. The caller keeps it between calls, from NULL on, and frees it.
 url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t port,
                               char **announcer);

@@ -125,6 +125,12 @@ check_text "a verdict has the availability beside it" "Passed \($url: [1-6][0-9]
 check_text "a gap can be forbidden, and has the whole time of the pause" 'Failed .*had a gap of .* maxGap is 3400ms' "$(report gap "steadyState: [{type: HTTP, address: '$url', maxGap: 3400ms}], $frozen")"
 check_text "and availability be demanded" 'Failed .*minAvailability is 99' "$(report lossy "steadyState: [{type: HTTP, address: '$url', minAvailability: 99}],
     faults: [{action: drop, probability: 0.5, targets: [pods/default/app=web]}]")"
+ctl apply -f - > /dev/null <<< '{apiVersion: v1, kind: Service, metadata: {name: sticky}, spec: {sessionAffinity: ClientIP, selector: {app: web}, ports: [{port: 81, targetPort: 80}]}}'
+sticky="steadyState: [{type: HTTP, address: 'http://$(ctl get service sticky -o jsonpath='{.spec.clusterIP}'):81/hostname', maxGap: 2s}]"
+for pod in web-0 web-1; do
+    check_text "with affinity, the clients of $pod count" 'Failed .*had a gap of .* maxGap is 2s' \
+        "$(report "sticky-$pod" "$sticky, faults: [{action: partition, targets: [pods/default/$pod], at: 500ms, for: 4s}]")"
+done
 check_text "time without a measure counts as a gap" 'Failed .*no master has measured .* maxGap is 1s' \
     "$(report unmeasured "steadyState: [{type: HTTP, address: '$url', maxGap: 1s}], faults: [{action: pause, targets: [node/m1], at: 500ms, for: 3s}]")"
 check_text "a verdict without a URL says so" 'Passed \(no URL was measured\)' "$(report blind 'faults: [{action: partition, targets: ["pods/default/app=web:pods/default/app=db"]}]')"

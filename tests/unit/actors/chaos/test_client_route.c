@@ -17,9 +17,10 @@
 typedef struct {
     const char *service, *ip;
     uint16_t port;
-    const char *unplugged; // a target, or NULL
-    const char *pod_node;  // of the Service's ready pod
+    const char *target;   // of a fault, or NULL. A node is unplugged
+    const char *pod_node; // of the Service's ready pod
     const char *wanted;
+    const char *pod_fields; // further ones, or NULL
 } route_case_t;
 
 static const void *node_of(arena_t *arena, const char *name, const char *ip) {
@@ -38,8 +39,12 @@ static const char *plan_with(arena_t *arena, const route_case_t *c, const hit_t 
         arena, pod_kind.type,
         arena_printf(arena,
                      "metadata.namespace=a; metadata.labels[app]=web; spec.nodeName=%s; "
-                     "status.conditions[0].type=Ready; status.conditions[0].status=True",
+                     "status.conditions[0].type=Ready; status.conditions[0].status=True; "
+                     "metadata.name=web; status.podIPs[0].ip=10.244.0.5; "
+                     "spec.containers[0].ports[0].name=http; "
+                     "spec.containers[0].ports[0].containerPort=8080",
                      c->pod_node));
+    if (c->pod_fields) build_into(arena, (void *)pod, c->pod_fields);
     const client_route_view_t view = {.master = "m",
                                       .services = &service,
                                       .services_len = 1,
@@ -55,11 +60,11 @@ static const char *plan_with(arena_t *arena, const route_case_t *c, const hit_t 
 }
 
 static const char *plan(arena_t *arena, const route_case_t *c, int64_t now_ms) {
-    const hit_t hit = {.target = arena_strdup(arena, or_empty(c->unplugged)),
-                       .is_of_machine = true,
+    const hit_t hit = {.target = arena_strdup(arena, or_empty(c->target)),
+                       .is_of_machine = has_prefix(or_empty(c->target), "node/"),
                        .end_ms = 100};
     CLEANUP(free_charp) char *announcer = NULL;
-    return plan_with(arena, c, c->unplugged ? &hit : NULL, now_ms, &announcer);
+    return plan_with(arena, c, c->target ? &hit : NULL, now_ms, &announcer);
 }
 
 Test(client_route, a_request_enters_where_a_client_does)
@@ -127,4 +132,41 @@ Test(client_route, an_address_that_moves_to_a_disturbed_proxy_is_closed)
                              now_ms < hit.end_ms ? cases[i].wanted : open, "case %zu", i);
         cr_expect_str_eq(announcer, "w", "case %zu", i);
     }
+}
+
+#define TIED                                                                       \
+    SERVICE PORT "spec.clusterIPs[0]=10.96.0.7; spec.ports[0].targetPort.type=1; " \
+                 "spec.ports[0].targetPort.strVal=http; "
+#define STICKY     TIED "spec.sessionAffinity=ClientIP; "
+#define SAME_NODE  TIED "spec.internalTrafficPolicy=Local"
+#define AT_THE_POD "10.244.0.5:8080"
+
+Test(client_route, a_client_that_is_tied_to_a_pod_has_the_one_that_is_hit)
+{
+    static const route_case_t cases[] = {
+        {STICKY, "10.96.0.7", 80, "pods/a/web", "w", AT_THE_POD},
+        {STICKY, "10.96.0.7", 80, "node/w", "w", AT_THE_POD},
+        {STICKY, "10.0.0.2", 30080, "pods/a/web", "w", AT_THE_POD},
+        {STICKY ANNOUNCED_BY("w"), "10.0.0.240", 80, "pods/a/web", "w", AT_THE_POD},
+        {STICKY GRANT("NodeAddresses", "x"), "10.0.0.2", 80, "pods/a/web", "w", AT_THE_POD},
+        {STICKY "spec.ports[0].targetPort.type=0; spec.ports[0].targetPort.intVal=81", "10.96.0.7",
+         80, "pods/a/web", "w", "10.244.0.5:81"},
+        {SAME_NODE, "10.96.0.7", 80, "pods/a/web", "w", AT_THE_POD},
+        {SAME_NODE, "10.0.0.2", 30080, "pods/a/web", "w", "10.0.0.2:30080"},
+        {TIED, "10.96.0.7", 80, "pods/a/web", "w", "10.96.0.7:80"},
+        {STICKY, "10.96.0.8", 80, "pods/a/web", "w", "10.96.0.8:80"},
+        {STICKY, "10.96.0.7", 80, "pods/a/db", "w", "10.96.0.7:80"},
+        {STICKY, "10.96.0.7", 80, "node/w", "m", "10.96.0.7:80"},
+        {STICKY, "10.96.0.7", 80, "pods/a/web", "w", "10.96.0.7:80",
+         "status.conditions[0].status=False"},
+        {STICKY, "10.96.0.7", 80, "pods/a/web", "w", "10.96.0.7:80",
+         "metadata.deletionTimestamp.seconds=1"},
+        {STICKY, "10.96.0.7", 80, "pods/a/web", "w", "10.96.0.7:80", "metadata.labels[app]=db"},
+        {STICKY LOCAL, "10.0.0.1", 30080, "pods/a/web", "w", "closed"},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++)
+        cr_expect_str_eq(plan(&arena, &cases[i], 99), cases[i].wanted, "case %zu", i);
+    cr_expect_str_eq(plan(&arena, &cases[0], 1099), AT_THE_POD);
+    cr_expect_str_eq(plan(&arena, &cases[0], 1100), "10.96.0.7:80");
 }
