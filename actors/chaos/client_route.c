@@ -167,21 +167,36 @@ static size_t find_pod_fault(const client_route_view_t *view, const Core__Pod *p
     return 0;
 }
 
-// Such a Service leads all requests of the master to the same pods, which may have no fault. So the
-// route is that of a client whose pod has one. It must not avoid an entrance that may be down.
+// Returns true if the choice of a pod depends on who the client is, or where it is.
+static bool ties_clients(const Core__Service *service, bool is_inside) {
+    const Core__ServiceSpec *spec = service->spec;
+    return streq(or_empty(spec->sessionaffinity), "ClientIP") ||
+           (is_inside && streq(or_empty(spec->internaltrafficpolicy), "Local")) ||
+           !is_empty(spec->trafficdistribution) ||
+           object_annotation(&service->base, "service.kubernetes.io/topology-mode") ||
+           object_annotation(&service->base, "service.kubernetes.io/topology-aware-hints");
+}
+
+// The master stands for all clients only if the Service treats them alike. Otherwise the route is
+// that of a client whose pod has a fault. It must not avoid an entrance that may be down.
 static url_route_t follow_hit_pod(const client_route_view_t *view, const Core__Service *service,
                                   const Core__ServicePort *port, bool is_inside,
                                   url_route_t route) {
     const Core__ServiceSpec *spec = service->spec;
-    const bool ties_clients = streq(or_empty(spec->sessionaffinity), "ClientIP") ||
-                              (is_inside && streq(or_empty(spec->internaltrafficpolicy), "Local"));
-    if (!ties_clients || !spec->n_selector || route.closed) return route;
+    // With this policy a client gets only the pods of its entrance, but that node itself gets all.
+    const bool is_local = !is_inside && streq(or_empty(spec->externaltrafficpolicy), "Local");
+    const char *entrance = find_node_with(view, route.ip);
+    if (!*entrance) entrance = load_balancer_announcer(service);
+    const bool differs =
+        ties_clients(service, is_inside) || (is_local && streq(entrance, view->master));
+    if (!differs || !spec->n_selector || route.closed) return route;
     const bool needs_entrance = !is_inside && has_fault(view, "", false);
     size_t worst = 0;
     for (size_t i = 0; i < view->pods_len; i++) {
         const Core__Pod *pod = view->pods[i];
         if (!is_endpoint(service, pod) || pod->metadata->deletiontimestamp || !pod->status ||
-            is_empty(pod->spec->nodename))
+            is_empty(pod->spec->nodename) ||
+            (is_local && *entrance && !streq(pod->spec->nodename, entrance)))
             continue;
         const size_t rank = has_fault(view, pod->spec->nodename, false) ? SIZE_MAX
                             : needs_entrance                            ? 0

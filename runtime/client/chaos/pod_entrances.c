@@ -1,4 +1,5 @@
 #include "runtime/client/chaos/pod_entrances.h"
+#include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
@@ -18,17 +19,12 @@ static void add_entrance(arena_t *arena, entrance_list_t *all, const char *addre
 
 // ---- Services -----------------------------------------------------------------------------------
 
-static bool has_label(const Core__Pod *pod, const char *key, const char *value) {
-    for (size_t i = 0; i < pod->metadata->n_labels; i++)
-        if (streq(pod->metadata->labels[i]->key, key))
-            return streq(or_empty(pod->metadata->labels[i]->value), or_empty(value));
-    return false;
-}
-
 static bool may_lead_to(const Core__Service *service, const Core__Pod *pod) {
     const Core__ServiceSpec *spec = service->spec;
-    for (size_t i = 0; i < spec->n_selector; i++)
-        if (!has_label(pod, spec->selector[i]->key, spec->selector[i]->value)) return false;
+    for (size_t i = 0; i < spec->n_selector; i++) {
+        const char *value = object_label(&pod->base, spec->selector[i]->key);
+        if (!value || !streq(value, or_empty(spec->selector[i]->value))) return false;
+    }
     return streq(service->metadata->namespace_, pod->metadata->namespace_);
 }
 

@@ -163,6 +163,13 @@ Test(client_route, a_client_that_is_tied_to_a_pod_has_the_one_that_is_hit)
          "metadata.deletionTimestamp.seconds=1"},
         {STICKY, "10.96.0.7", 80, "pods/a/web", "w", "10.96.0.7:80", "metadata.labels[app]=db"},
         {STICKY LOCAL, "10.0.0.1", 30080, "pods/a/web", "w", "closed"},
+        {STICKY LOCAL, "10.0.0.2", 30080, "pods/a/web", "m", "10.0.0.2:30080"},
+        {TIED LOCAL, "10.0.0.1", 30080, "pods/a/web", "m", AT_THE_POD},
+        {TIED LOCAL, "10.0.0.2", 30080, "pods/a/web", "w", "10.0.0.2:30080"},
+        {TIED "spec.trafficDistribution=PreferSameNode", "10.96.0.7", 80, "pods/a/web", "w",
+         AT_THE_POD},
+        {TIED "metadata.annotations[service.kubernetes.io/topology-mode]=Auto", "10.96.0.7", 80,
+         "pods/a/web", "w", AT_THE_POD},
     };
     CLEANUP(arena_done) arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(cases); i++)
