@@ -118,7 +118,11 @@ as() { local uid=$1; shift; on m1 setpriv --reuid "$uid" --regid "$uid" --clear-
 chmod 755 "$WORK/m1/run" "$WORK/m1"
 check_text "the user who called sudo may" "^m1 " "$(as 1234 get nodes --no-headers 2>&1)"
 check_text "another user may not, and is told why" "group|sudo|ermission" "$(as 1235 get nodes 2>&1)"
-check "the parts' sockets are closed to users" on m1 setpriv --reuid 1234 --regid 1234 --clear-groups test -d "$WORK/m1/run/parts" -a ! -x "$WORK/m1/run/parts"
+if [ "${LINKS:-ipc}" = tcp ]; then
+    check "the parts have no sockets, which would need no key" on m1 test -S "$SOCKET" -a ! -e "$WORK/m1/run/parts"
+else
+    check "the parts' sockets are closed to users" on m1 setpriv --reuid 1234 --regid 1234 --clear-groups test -d "$WORK/m1/run/parts" -a ! -x "$WORK/m1/run/parts"
+fi
 
 # ---- the whole -------------------------------------------------------------------------------------
 on m1 kill -9 "$(tr -dc 0-9 < "$WORK/m1/run/troupe.pid")"
