@@ -57,20 +57,32 @@ static err_t plan_unbound(const part_survey_t *p, restore_item_t *r,
     return refuse_class(r, present, why);
 }
 
+static err_t check_unused(const part_survey_t *p, const char *claim, why_t *why) {
+    restore_list_t pods;
+    const char *ending = NULL;
+    const err_t err = restore_list(p->client, &pod_kind, p->new_ns, &pods, why);
+    for (size_t i = 0; !err && i < pods.len; i++) {
+        const Core__Pod *pod = (const Core__Pod *)pods.at[i];
+        if (!pod_uses_claim(p->arena, pod, claim)) continue;
+        if (!pod->metadata->deletiontimestamp)
+            return why_set(why, ERR_CONFLICT,
+                           "pod %s uses the claim. Scale its workload to 0, or restore beside it "
+                           "with --as NAME. A StatefulSet with `whenScaled: Delete` would lose its "
+                           "claims, so change that before",
+                           pod->metadata->name);
+        ending = pod->metadata->name;
+    }
+    if (!ending) return err;
+    p->batch->has_ending_pod = true;
+    return why_set(why, ERR_CONFLICT, "pod %s uses the claim, and has not ended yet", ending);
+}
+
 // The data of a claim that exists can be replaced only where they are.
 static err_t plan_replacement(const part_survey_t *p, restore_item_t *r,
                               const Core__PersistentVolumeClaim *present, why_t *why) {
     const char *name = present->metadata->name;
-    restore_list_t pods;
     void *volume = NULL;
-    err_t err = restore_list(p->client, &pod_kind, p->new_ns, &pods, why);
-    for (size_t i = 0; !err && i < pods.len; i++)
-        if (pod_uses_claim(p->arena, (const Core__Pod *)pods.at[i], name))
-            return why_set(why, ERR_CONFLICT,
-                           "pod %s uses the claim. Stop it first, or restore beside it with --as "
-                           "NAME. A StatefulSet with `whenScaled: Delete` would lose its claims, "
-                           "so change that before",
-                           object_meta_read(pods.at[i])->name);
+    err_t err = check_unused(p, name, why);
     if (err) return err;
     if (volume_is_sized(r->former_volume) &&
         quantity_cmp(claim_size(present), volume_size(r->former_volume)) < 0)

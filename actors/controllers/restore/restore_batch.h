@@ -38,6 +38,7 @@ typedef struct {
     VEC(const char *) warnings; // the lines of the text on what does not come back
     int32_t unreadable;         // objects of a backup whose kind the cluster lacks
     const char *mixed_uids;     // the namespaces that need consent, with commas; NULL: none
+    bool has_ending_pod;        // the survey has failed only for a deleted pod that still runs
     Operations__RestorePlan *plan;
 } restore_batch_t;
 

@@ -3,7 +3,11 @@
 #include "cli/troupe/location/backup_part.h"
 #include "cli/troupe/operations/restore_verb.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/clock.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/retry/wait.h"
+
+enum { POD_END_MS = 2 * 60 * 1000, POLL_MS = 1000 };
 
 static err_t read_names(arena_t *arena, const restore_order_t *order, Operations__RestorePart *only,
                         why_t *why) {
@@ -49,6 +53,20 @@ static void offer_earlier(const restore_verb_t *v, const backup_part_t *backup) 
     }
 }
 
+// The pods of a workload that was just scaled to 0 still have their grace period.
+static err_t survey_after_pods(restore_verb_t *v, why_t *why) {
+    const restore_batch_t empty = v->batch;
+    const int64_t end_ms = clock_monotonic_ms() + POD_END_MS;
+    err_t err = part_survey(&v->batch, why);
+    if (v->batch.has_ending_pod) (void)fprintf(stderr, "Waiting: %s.\n", why->text);
+    while (v->batch.has_ending_pod && wait_until(end_ms, POLL_MS)) {
+        restore_batch_done(&v->batch);
+        v->batch = empty;
+        err = part_survey(&v->batch, why);
+    }
+    return err;
+}
+
 static err_t restore(restore_verb_t *v, const location_t *l, const restore_order_t *order,
                      why_t *why) {
     backup_part_t backup = {.location = l,
@@ -61,7 +79,7 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
     if (err) return err;
     v->batch.part = backup.content;
     v->batch.options = order->repeat;
-    err = part_survey(&v->batch, why);
+    err = survey_after_pods(v, why);
     if (err == PART_SURVEY_NO_DATA && backup.claim)
         backup_part_offer_data(&backup, backup.claim, NULL);
     if (err) return err;

@@ -96,6 +96,8 @@ static void read_backups(arena_t *arena, const topology_vars_t *vars, cluster_st
     if (!streq(or_empty(status->repository.place),
                volume_coverage_place(arena, or_empty(config.location))))
         status->repository = (backup_summary_t){0};
+    if (makes_backups && !last.path && status->repository.place)
+        status->backup = "none yet on this master; `sudo troupe backup --list` has the cluster's";
     const char *override = location_find_override(arena, vars);
     if (override)
         PROBLEMS_REPORT(out, PROBLEM_BACKUP_SET_UP_OVERRIDDEN, .name = vars->node,

@@ -28,6 +28,16 @@ check_text "a restore takes a name" '^one$' "$(restored --backup "$ONE")"
 ctl annotate pvc copy troupe.io/backup=false > /dev/null
 check_text "an unknown name is refused" 'no backup has the name.*--list' "$(restored --backup m1-never)"
 check_text "so is an empty one" 'want a name' "$(restored --backup '')"
+apply_text '{apiVersion: v1, kind: Pod, metadata: {name: ending, finalizers: [example.com/hold]}, spec: {nodeSelector: {a: b},
+    volumes: [{name: d, persistentVolumeClaim: {claimName: db}}], containers: [{name: c, image: busybox}]}}' > /dev/null
+ctl delete pod ending --wait=false > /dev/null
+t m1 restore --only default/db --dry-run > "$WORK/restore.out" & JOBS+=($!)
+await 60 grep 'uses the claim' "$WORK/restore.out"
+ctl patch pod ending -p '{"metadata": {"finalizers": null}}' > /dev/null; wait "${JOBS[-1]}"
+check_text "a restore waits for a pod that is ending" 'REPLACED' "$(< "$WORK/restore.out")"
+mv "$WORK/m1/data/last-backup" "$WORK"
+check_text "a master without a file does not say that the cluster has no backup" 'none yet on this master' "$(t m1 status)"
+mv "$WORK/last-backup" "$WORK/m1/data"
 
 # ---- losses -------------------------------------------------------------------------------------------------------
 mv "$NAS" "$WORK/later"; mv "$WORK/earlier" "$NAS"
