@@ -39,7 +39,10 @@ void operations_status_add(open_operations_t *open, arena_t *arena,
 }
 
 const char *operations_status_describe(arena_t *arena, const operation_t *op) {
+    const Operations__OperationStep *step = operation_running_step(op);
     const char *state = operation_state(arena, op);
+    if (step && !is_empty(step->message))
+        state = arena_printf(arena, "%s (%s)", state, step->message);
     return problem_escape(arena, arena_printf(arena, "%s: %s%s%s", operation_name(arena, op),
                                               operation_phase(op), *state ? ", " : "", state));
 }

@@ -104,14 +104,28 @@ typedef struct {
     struct pollfd pipes[2];
     text_t texts[2]; // its output and its errors
     int64_t read_bytes, read_ms, reported_ms;
+    size_t old_errors_len; // the errors from before its last progress
 } restic_child_t;
+
+// Returns the last error that restic retries, or NULL. It does so for up to 15 minutes.
+static const char *retried_error(arena_t *arena, const char *errors) {
+    const char *last = NULL;
+    for (const char *at = errors; (at = strstr(at, " returned error, retrying after ")); at++)
+        last = at;
+    if (!last) return NULL;
+    const char *cause = strstr(arena_strndup(arena, last, strcspn(last, "\n")), ": ");
+    return cause ? cause + strlen(": ") : NULL;
+}
 
 static void report_progress(const restic_t *r, const restic_child_t *child, int64_t read_bytes) {
     static const char mark[] = "\"percent_done\":";
     const char *last = NULL;
     for (const char *at = text_str(&child->texts[0]); (at = strstr(at, mark)); at++) last = at;
     const double done = last ? strtod(last + strlen(mark), NULL) : 0;
-    node_step_progress(done > 0 && done <= 1 ? (int)(100 * done) : 0, "%s: %s read", r->subject,
+    const int percent = done > 0 && done <= 1 ? (int)(100 * done) : 0;
+    const char *error = retried_error(r->arena, text_str(&child->texts[1]) + child->old_errors_len);
+    if (error) return node_step_progress(percent, "%s: restic retries: %.300s", r->subject, error);
+    node_step_progress(percent, "%s: %s read", r->subject,
                        human_bytes(r->arena, (uint64_t)read_bytes));
 }
 
@@ -128,12 +142,13 @@ static const char *check_child(const restic_t *r, restic_child_t *child) {
     if (now_ms < child->reported_ms + PROGRESS_MS) return NULL;
     int64_t bytes =
         fs_number_after(arena_printf(r->arena, "/proc/%d/io", (int)child->pid), "rchar:");
+    if (r->subject) report_progress(r, child, bytes);
     if (!bytes || bytes > child->read_bytes + STALL_BYTES) {
         child->read_bytes = bytes;
         child->read_ms = now_ms;
+        child->old_errors_len = child->texts[1].len;
     }
     child->reported_ms = now_ms;
-    if (r->subject) report_progress(r, child, bytes);
     return now_ms > child->read_ms + STALL_MS ? "it has made no progress for five minutes" : NULL;
 }
 

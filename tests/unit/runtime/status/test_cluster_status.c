@@ -444,7 +444,7 @@ Test(cluster_status, running_work_has_one_line_each)
     scene_open(&s);
     ProtobufCMessage *backup = build(&arena, backup_kind.type,
                                      "metadata.name=b;status.phase=Copying;status.steps[0].state="
-                                     "Running;status.steps[0].name=a");
+                                     "Running;status.steps[0].name=a;status.steps[0].message=m");
     ((operation_t *)backup)->status->steps[0]->name = "a\nb\033c";
     operations_status_add(&s.status.operations, &arena, &backup, 1);
     s.status.command = "`troupe import` is running";
@@ -453,6 +453,7 @@ Test(cluster_status, running_work_has_one_line_each)
         strstr(s.out.at,
                "\nrunning: `troupe import` is running\nrunning: backup.troupe.io/b: Copying, a; b"),
         "%s", s.out.at);
+    cr_expect(strstr(s.out.at, "c (m)\n"), "%s", s.out.at);
     cr_expect_null(strchr(s.out.at, '\033'));
     text_done(&s.out);
 }

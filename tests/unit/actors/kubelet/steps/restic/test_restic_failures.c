@@ -121,6 +121,26 @@ Test(restic_failures, the_warnings_of_a_successful_run_are_printed)
     cr_expect_stdout_eq_str("# backup: restic restore warns: ignoring error\n");
 }
 
+// Ends restic in the first check after its first report of progress, which comes after 5 s.
+static const char *end_after_report(void *arg) {
+    static int64_t first_ms;
+    static bool is_reported;
+    if (is_reported) return "the test has ended it";
+    if (!first_ms) first_ms = clock_monotonic_ms();
+    is_reported = clock_monotonic_ms() >= first_ms + 5000;
+    return NULL;
+}
+
+Test(restic_failures, the_progress_names_the_error_that_restic_retries)
+{
+    put("backup", "echo 'Stat(<config/>) returned error, retrying after 1.5s: Stat: dial tcp: "
+                  "connection refused' >&2; exec sleep 60");
+    restic.subject = "shop/db";
+    restic.check = end_after_report;
+    cr_expect_eq(restic_run(&restic, RESTIC_WORDS("backup"), NULL, &why), ERR_TIMEOUT);
+    cr_expect_stdout_eq_str("# shop/db: restic retries: Stat: dial tcp: connection refused\n");
+}
+
 Test(restic_failures, a_copy_is_whole_only_if_the_repository_shows_that)
 {
     answer("tag", 0, "", "Save returned error, retrying\nunable to modify the tags: 503");
