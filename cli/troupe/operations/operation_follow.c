@@ -14,18 +14,27 @@ enum {
     POLL_MAX_MS = 500,
     UNREACHABLE_MS = 5 * 60 * 1000,
     CANCEL_MS = 20 * 1000,
+    SAME_SIGNAL_MS = 500,
     BAR_COLUMNS = 20,
     BAR_TEXT_COLUMNS = 50,
 };
 
 static atomic_bool is_interrupted;
 
-static void on_signal(int number) { is_interrupted = true; }
+// The program `timeout` sends its signal twice: to its child, and to the process group.
+static void on_signal(int number) {
+    static _Atomic int64_t first_ms;
+    const int64_t now_ms = clock_monotonic_ms();
+    if (!is_interrupted) first_ms = now_ms;
+    is_interrupted = true;
+    if (now_ms < first_ms + SAME_SIGNAL_MS) return;
+    (void)signal(number, SIG_DFL);
+    (void)raise(number);
+}
 
 const atomic_bool *operation_follow_signals(void) {
     static const int numbers[] = {SIGINT, SIGTERM};
-    const struct sigaction action = {.sa_handler = on_signal,
-                                     .sa_flags = SA_RESETHAND | SA_RESTART};
+    const struct sigaction action = {.sa_handler = on_signal, .sa_flags = SA_RESTART};
     for (size_t i = 0; i < LENGTH_OF(numbers); i++) {
         struct sigaction before;
         if (!sigaction(numbers[i], NULL, &before) && before.sa_handler != SIG_IGN)

@@ -25,7 +25,7 @@ typedef struct operation_follower {
 // Returns a new object with a name of its own. `creator` is the value of OPERATION_CREATOR.
 operation_t *operation_follow_new(arena_t *arena, const kind_t *kind, ProtobufCMessage *spec,
                                   const char *creator);
-// From now on, the first Ctrl-C or SIGTERM sets the returned flag. A second one ends the verb.
+// From now on, the first Ctrl-C or SIGTERM sets the returned flag. A later one ends the verb.
 const atomic_bool *operation_follow_signals(void);
 err_t operation_follow_create(operation_follower_t *f, why_t *why) MUST_USE;
 // Returns when the operation has ended, or only waits to release something. ERR_TIMEOUT: it has not
