@@ -181,7 +181,7 @@ void run_drop_announced(run_t *r) {
 
 // An order without an answer may still be confirmed by its effect.
 void run_answered(run_t *r, size_t first, const char *lost) {
-    CLEANUP(free_charp) char *message = lost ? str_printf("the order may be lost: %s", lost) : NULL;
+    CLEANUP(free_charp) char *message = lost ? str_printf("the request may be lost: %s", lost) : NULL;
     for (size_t i = first; i < r->hits.len && r->hits.at[i].number == r->hits.at[first].number; i++)
         if (r->hits.at[i].outcome == HIT_UNKNOWN)
             set_outcome(r, &r->hits.at[i], lost ? HIT_UNKNOWN : HIT_MADE, message);

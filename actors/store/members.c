@@ -435,6 +435,6 @@ void store_on_member_try(actor_t *me, const message_t *msg, const void *body) {
         break;
     case STORE__MEMBER_TRY__WISH_REMOVE: change_members(me, msg, body, remove_, try->remove); break;
     case STORE__MEMBER_TRY__WISH_TRANSFER: hand_over(me, msg, body, try->transfer); break;
-    default: actor_fail(me, msg, ERR_INVALID, "no such wish"); break;
+    default: actor_fail(me, msg, ERR_INVALID, "unknown kind of request"); break;
     }
 }

@@ -29,10 +29,11 @@ PROBLEM_ROW(MEMBERS_FORGOTTEN, "MembersForgotten", ERROR, "cluster",
             "Put the files of the other members back into /etc/troupe/machines.")
 PROBLEM_ROW(MASTER_LEFT_OUT, "MasterLeftOut", ERROR, "cluster",
             "The cluster serves at {node}, without this master",
-            "Do not recover here. If `troupectl get machines` there lacks this one, it was "
-            "removed: type `troupe down` and `troupe reset`, and join again. After a restore or "
-            "a recovery there, type its line of `troupe token create --replace NAME` here. "
-            "Otherwise check the ports 6440 and 6441.")
+            "Do not recover here. If `troupectl get machines` there lacks this one, or has its "
+            "name with another machine's address, it was removed or replaced: type `troupe down` "
+            "and `troupe reset`, and join again. After a restore or a recovery there, type its "
+            "line of `troupe token create --replace NAME` here. Otherwise check the ports 6440 "
+            "and 6441.")
 PROBLEM_ROW(MASTER_REMOVED, "MasterRemoved", ERROR, "cluster",
             "This master was removed from the cluster",
             "To use it again: `troupe down`, `troupe reset`, and join again.")

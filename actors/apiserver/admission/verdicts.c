@@ -39,7 +39,7 @@ static const char *volume_refusal(const deciding_t *d) {
     if (!verdict_of(d->arena, volume, &next))
         return "its annotation " ANNOTATION_VERDICT " is not valid";
     if (!d->old || !verdict_of(d->arena, (const void *)d->old, &old))
-        return d->r->who.node ? "it has no verdict" : NULL;
+        return d->r->who.node ? "it has no replication state" : NULL;
     return verdict_refusal(&old, &next, d->r->who.node, d->world->allocs_revision);
 }
 

@@ -78,7 +78,7 @@ static err_t take_minor(replica_job_t *j, why_t *why) {
 }
 
 static err_t step_prepare(replica_job_t *j, why_t *why) {
-    if (!j->order->volume) return why_set(why, ERR_INVALID, "the order lacks its volume");
+    if (!j->order->volume) return why_set(why, ERR_INVALID, "the request lacks its volume");
     err_t err = take_minor(j, why);
     if (err) return err;
     err = replica_image_prepare(&j->files, drbd_of(j), j->order, why);
@@ -270,7 +270,7 @@ static void record_lost_disk(const replica_job_t *j, Replicas__Facts *facts) {
 static err_t check_epoch(replica_job_t *j, why_t *why) {
     if (!j->setup || j->order->step != STEP(RESUME)) return ERR_OK;
     if (j->order->epoch < j->setup->epoch)
-        return why_set(why, ERR_CONFLICT, "the order is outdated");
+        return why_set(why, ERR_CONFLICT, "the request is outdated");
     j->setup->epoch = j->order->epoch;
     return replica_setup_write(&j->files, j->setup, why);
 }

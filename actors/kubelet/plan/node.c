@@ -219,7 +219,8 @@ static const char *why_not_ready(const node_state_t *st, const Core__NodeStatus 
     for (size_t i = 0; st->check && i < st->check->n_findings; i++)
         if (st->check->findings[i]->is_error) return st->check->findings[i]->text;
     if (!st->runtime_ready)
-        return arena_printf(arena, "container runtime not ready: %s", or_empty(st->message));
+        return arena_printf(arena, "container runtime not ready: %s",
+                            is_empty(st->message) ? "it has not answered yet" : st->message);
     if (!st->network_ready)
         return arena_printf(arena, "container runtime network not ready: %s",
                             or_empty(st->message));

@@ -280,7 +280,8 @@ static err_t leave_cluster(const reset_t *r, why_t *why) {
         printf("This machine belongs to no cluster now. Another one has the name %s.\n",
                r->vars.node);
     else if (!err)
-        printf("%s belongs to no cluster now. If it is still listed: troupectl delete machine %s\n",
+        printf("%s belongs to no cluster now. If it is still listed, and no other machine has "
+               "replaced it: troupectl delete machine %s\n",
                r->vars.node, r->vars.node);
     CLEANUP(free_charp) char *backups = str_printf("%s/" BACKUP_FOLDER, r->vars.data);
     if (!err && access(backups, F_OK) == 0)

@@ -71,7 +71,8 @@ err_t replacement_check_name(const topology_vars_t *vars, why_t *why) {
     return why_set(
         why, ERR_CONFLICT,
         "this machine is %s, and the line is for %s. `sudo troupe token create --replace "
-        "%s` prints its own. To make it %s instead, type `sudo troupe reset` first",
+        "%s` prints its own. To make it %s instead, type `sudo troupe reset` first, "
+        "with --delete-data if `troupe up` has made its cluster",
         own, vars->node, own, vars->node);
 }
 

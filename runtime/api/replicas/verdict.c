@@ -264,10 +264,10 @@ static const char *refuse_node(const verdict_t *old, const verdict_t *next, cons
 
 const char *verdict_refusal(const verdict_t *old, const verdict_t *next, const char *node,
                             int64_t revision) {
-    if (next->epoch <= old->epoch) return "its verdict is older than the stored one";
+    if (next->epoch <= old->epoch) return "its replication state is older than the stored one";
     const bool begins_doubt = next->is_doubted && !next->primary.is_heard && !next->second.is_heard;
     if (verdict_is_stale(old, revision) && !begins_doubt)
-        return "a restore may have brought its verdict back, so its nodes must compare their "
-               "copies";
+        return "a restore may have brought its replication state back, so its nodes must compare "
+               "their copies";
     return node ? refuse_node(old, next, node) : NULL;
 }

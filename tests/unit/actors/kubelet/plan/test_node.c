@@ -44,6 +44,21 @@ Test(node, a_warning_leaves_it_ready_and_an_error_does_not)
     ASSERT_NO_LEAKS();
 }
 
+Test(node, a_runtime_without_an_answer_is_named_as_the_cause)
+{
+    arena_t arena = {0};
+    const kubelet_args_t args =
+        kubelet_args_filled(&arena, &(kubelet_args_t){.simulated = true}, "n1");
+    node_facts_t facts;
+    node_facts(&arena, &args, "n1", &facts);
+    const Core__NodeStatus *status =
+        node_status(&args, "n1", &facts, &(node_state_t){0}, NULL, &arena);
+    cr_expect_str_eq(node_condition(status, "Ready")->message,
+                     "container runtime not ready: it has not answered yet");
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
 Test(node, a_solved_finding_goes_and_conditions_of_others_stay)
 {
     arena_t arena = {0};
