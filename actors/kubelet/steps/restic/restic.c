@@ -90,7 +90,8 @@ static void become_restic(const restic_t *r, const char *const *argv,
     (void)!write(score, "1000", strlen("1000"));
     if (!r->deadline_ms) (void)setpriority(PRIO_PROCESS, 0, NICENESS);
     if (!r->deadline_ms) (void)syscall(SYS_ioprio_set, 1, 0, IO_PRIORITY_LOW);
-    (void)dup2(r->input_fd ? r->input_fd : open("/dev/null", O_RDONLY), STDIN_FILENO);
+    const int input = r->input_fd ? r->input_fd : open("/dev/null", O_RDONLY);
+    if (input >= 0) (void)dup2(input, STDIN_FILENO);
     (void)dup2(r->output_fd ? r->output_fd : outputs[0], STDOUT_FILENO);
     (void)dup2(outputs[1], STDERR_FILENO);
     why_t why;
