@@ -326,7 +326,7 @@ PROBLEM_ROW(VOLUME_STUCK, "VolumeStuck", WARNING, "node",
             "The node tries again when the cause is gone.")
 PROBLEM_ROW(UNCLAIMED_VOLUMES, "UnclaimedVolumes", WARNING, "node",
             "folders with data have no volume, as after a restore",
-            "On that node, `sudo troupe volume restore NAME` gives one to its claim.")
+            "On that node, `sudo troupe volume restore NAME` gives one to its claim. If that claim has a volume, the folder may be outdated.")
 PROBLEM_ROW(CLAIM_LOST, "ClaimLost", ERROR, "claim",
             "Claim {name} is Lost: it no longer has the PersistentVolume {object}",
             "If you made that one, create it again. If `sudo troupe volume list` on a node "

@@ -294,7 +294,8 @@ static void keep_unclaimed(actor_t *me, const Node__HostSweepReply *reply) {
         text_addf(&finding, " and %zu more", reply->n_unclaimed - NAMED_MAX);
     if (finding.len)
         text_add(&finding,
-                 ". On that node, `sudo troupe volume restore NAME` gives one to its claim");
+                 ". On that node, `sudo troupe volume restore NAME` gives one to its claim. If "
+                 "that claim has a volume, the folder may be outdated");
     k->is_complete = true;
     k->is_dirty |= replace_text(&k->awaited, text_str(&awaited)); // more volumes concern it now
     if (replace_text(&k->unclaimed, text_str(&finding))) kubelet_check_again(me);
