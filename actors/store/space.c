@@ -228,8 +228,11 @@ static void add_foreign_peers(actor_t *me, problems_t *out) {
     link_foreign_t *foreign;
     size_t len = link_cluster_foreign(actor_cluster(me), actor_now_ms(me), out->arena, &foreign);
     for (size_t i = 0; i < len; i++) {
-        const link_foreign_t *peer = &foreign[i];
-        if (has_rejoined(me, peer)) continue;
+        link_foreign_t *peer = &foreign[i];
+        // A master also connects as NODE/moved and NODE/successor.
+        peer->process = arena_strndup(out->arena, peer->process, strcspn(peer->process, "/"));
+        if (has_rejoined(me, peer) || problems_have(out, PROBLEM_FOREIGN_MASTER, peer->process))
+            continue;
         PROBLEMS_REPORT(out,
                         peer->id == LINK_FOREIGN_WORKER    ? PROBLEM_FOREIGN_WORKER
                         : peer->id == LINK_FOREIGN_HISTORY ? PROBLEM_OTHER_HISTORY
@@ -243,7 +246,8 @@ void store_find_problems(actor_t *me, problems_t *out) {
     store_t *s = actor_state(me);
     arena_t *arena = out->arena;
     const char *own = s->args->member;
-    const char *kept = s->args->kv || s->has_none_aside ? NULL : aside_find(arena, s->args->data_dir, 0);
+    const char *kept =
+        s->args->kv || s->has_none_aside ? NULL : aside_find(arena, s->args->data_dir, 0);
     s->has_none_aside = !kept;
     if (s->damage) PROBLEMS_REPORT(out, PROBLEM_STORE_DAMAGED, .name = own, .cause = s->damage);
     if (kept) PROBLEMS_REPORT(out, PROBLEM_STORE_REPLACED, .name = own, .path = kept);

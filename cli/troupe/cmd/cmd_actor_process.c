@@ -34,7 +34,7 @@
 
 enum { REPORTS_PER_HANG = 4, SERVES_LOOK_MS = 100 };
 enum { SIMULATED_BOOT_MS = 3000 }; // a killed simulated node is down long enough to be NotReady
-enum { PREPARE_STOP_MS = 500 }; // the parent may kill this process 1 s after SIGTERM
+enum { PREPARE_STOP_MS = 500 };    // the parent may kill this process 1 s after SIGTERM
 
 typedef struct {
     topology_vars_t vars;
@@ -262,7 +262,7 @@ static void link_machines(cell_t *cell) {
     cell->links = machine_links_new(cell->p, cell->folder, &o);
     cell->lacks_links = !machine_links_follow(cell->links);
     announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
-    former_master_follow(&cell->former, cell->topology, &cell->of);
+    former_master_follow(&cell->former, cell->topology, &cell->of, cell->p);
 }
 
 // `is_due`: time has passed. Usually an event of the folder is the reason.
@@ -341,7 +341,7 @@ static err_t wait_for_end(cell_t *cell, int signal_fd, why_t *why) {
         announcement_follow(&cell->announcement, cell->topology, &cell->of, cell->p);
         const char *refusal = announcement_refusal(&cell->announcement);
         if (refusal) return why_set(why, ERR_CONFLICT, "%s", refusal);
-        former_master_follow(&cell->former, cell->topology, &cell->of);
+        former_master_follow(&cell->former, cell->topology, &cell->of, cell->p);
         if (n <= 0) continue;
         if (fds[0].revents && heed(cell, signal_fd, &e, why)) return ERR_OK;
         if (fds[1].revents)
@@ -390,7 +390,8 @@ static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
     if (!e && mends_files) e = shared_settings_restore(&t->vars, why);
     if (!e) shared_settings_publish(t, ret_of);
     if (!e) e = open_signals(ret_signal_fd, why);
-    if (!e && t->machines && access(t->machines, F_OK)) e = why_errno(why, errno, "%s", t->machines);
+    if (!e && t->machines && access(t->machines, F_OK))
+        e = why_errno(why, errno, "%s", t->machines);
     return e ? e : confinement_enter(arena, t, ret_of, o->verb, why);
 }
 

@@ -10,6 +10,7 @@ enum { ADDRESS_BYTES = 64, FILE_BYTES_MAX = 1 << 16, TARGETS_MAX = 16, TRACE_HOP
 typedef struct {
     machine_entry_t at[TARGETS_MAX];
     size_t len;
+    bool awaits_member; // a former master still has its Machine, and is not linked
 } former_targets_t;
 
 // ---- the files ----------------------------------------------------------------------------------
@@ -40,11 +41,13 @@ err_t former_masters_record(const topology_vars_t *vars, const known_machine_t *
     return fs_replace(path_of(&arena, vars, FORMER_MASTERS_FILE), text.at, text.len, 0644, why);
 }
 
-static bool is_in_use(const topology_t *t, const char *address) {
+// Returns true if this machine has the address, or another one than `except`, which may be NULL.
+static bool is_in_use(const topology_t *t, const char *address, const char *except) {
     const machine_entry_t *machines;
     size_t len = machine_folder_list(t->folder, &machines);
     for (size_t i = 0; i < len; i++)
-        if (streq(or_empty(machines[i].address), address) && !streq(machines[i].name, t->vars.node))
+        if (streq(or_empty(machines[i].address), address) &&
+            !streq(machines[i].name, t->vars.node) && !streq(machines[i].name, or_empty(except)))
             return true;
     return streq(t->vars.node_ip, address);
 }
@@ -55,7 +58,7 @@ static former_targets_t find_namesake(arena_t *arena, const topology_t *t) {
     const size_t len = machine_folder_list(t->folder, &machines);
     former_targets_t targets = {0};
     char address[ADDRESS_BYTES];
-    if (!fs_read_start(path, address, sizeof address) || is_in_use(t, address)) {
+    if (!fs_read_start(path, address, sizeof address) || is_in_use(t, address, NULL)) {
         if (*address) (void)fs_unlink(path);
         return targets;
     }
@@ -70,23 +73,32 @@ static former_targets_t find_namesake(arena_t *arena, const topology_t *t) {
     return targets;
 }
 
-// A master that has only moved keeps its key.
-static bool is_member(const topology_t *t, const char *key) {
+// Adds the former master of this line to the targets, unless it is linked or its address is taken.
+// Returns true if it is linked, which proves that it has given its old data up.
+static bool add_other(former_targets_t *targets, const topology_t *t, const process_t *main_process,
+                      char *line) {
+    machine_entry_t m = {.role = MACHINE_MASTER, .name = strsep(&line, " ")};
     char proof[MACHINE_PROOF_SIZE];
-    CLEANUP(free_charp) char *owner = machine_folder_owner(t->folder, key, proof);
-    return owner;
+    m.address = or_empty(strsep(&line, " "));
+    (void)snprintf(m.public_key, sizeof m.public_key, "%s", or_empty(line));
+    if (machine_check(&m, NULL)) return false;
+    CLEANUP(free_charp) char *owner = machine_folder_owner(t->folder, m.public_key, proof);
+    CLEANUP(free_charp) char *actor = str_printf("machines/%s", or_empty(owner));
+    if (owner && process_knows_ready(main_process, actor)) return true;
+    targets->awaits_member |= owner != NULL;
+    if (targets->len < TARGETS_MAX && !is_in_use(t, m.address, owner))
+        targets->at[targets->len++] = m;
+    return false;
 }
 
-static former_targets_t find_others(arena_t *arena, const topology_t *t) {
+static former_targets_t find_others(arena_t *arena, const topology_t *t,
+                                    const process_t *main_process) {
     former_targets_t targets = {0};
     char *rest = read_masters(arena, &t->vars);
-    for (char *line; targets.len < TARGETS_MAX && (line = strsep(&rest, "\n"));) {
-        machine_entry_t m = {.role = MACHINE_MASTER, .name = strsep(&line, " ")};
-        m.address = or_empty(strsep(&line, " "));
-        (void)snprintf(m.public_key, sizeof m.public_key, "%s", or_empty(line));
-        if (!machine_check(&m, NULL) && !is_in_use(t, m.address) && !is_member(t, m.public_key))
-            targets.at[targets.len++] = m;
-    }
+    bool are_all_linked = *rest;
+    for (char *line; (line = strsep(&rest, "\n"));)
+        if (*line) are_all_linked &= add_other(&targets, t, main_process, line);
+    if (are_all_linked) (void)fs_unlink(path_of(arena, &t->vars, FORMER_MASTERS_FILE));
     return targets;
 }
 
@@ -162,9 +174,8 @@ static void end_peer(former_peer_t *f) {
 }
 
 static void follow(former_peer_t *f, const topology_t *t, const topology_process_t *of,
-                   former_targets_t (*find)(arena_t *arena, const topology_t *t)) {
+                   former_targets_t found) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const former_targets_t found = find(&arena, t);
     const uint64_t hash = hash_of(&arena, &found);
     why_t why;
     if (hash == f->targets_hash) return;
@@ -181,13 +192,17 @@ static void follow(former_peer_t *f, const topology_t *t, const topology_process
     f->targets_hash = hash;
 }
 
-void former_master_follow(former_master_t *f, const topology_t *t, const topology_process_t *of) {
+void former_master_follow(former_master_t *f, const topology_t *t, const topology_process_t *of,
+                          const process_t *main_process) {
     if (!t->folder || of->machine_links != MACHINE_LINKS_MESH) return;
     const uint64_t version = machine_folder_version(t->folder) + 1;
-    if (version == f->folder_version) return;
+    if (version == f->folder_version && !f->awaits_member) return;
+    CLEANUP(arena_done) arena_t arena = {0};
+    const former_targets_t others = find_others(&arena, t, main_process);
     f->folder_version = version;
-    follow(&f->to_namesake, t, of, find_namesake);
-    follow(&f->to_others, t, of, find_others);
+    f->awaits_member = others.awaits_member;
+    follow(&f->to_namesake, t, of, find_namesake(&arena, t));
+    follow(&f->to_others, t, of, others);
 }
 
 void former_master_done(former_master_t *f) {

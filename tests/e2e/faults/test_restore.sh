@@ -208,6 +208,7 @@ check_text "later changes are gone" 'not found' "$(ctl get configmap later 2>&1)
 check "its old data stay" compgen -G "$WORK/m2/data/store.before-*"
 down m2; restore m1 plain > /dev/null; t m2 up -d > /dev/null
 check "two restored masters get a command" until_true 60 says 'm1 is refused: .*token create --replace m1' m2 status
+check "which names only machines" prints_no_line 'replace m1/' t m2 status
 check "a rebuild joins them" rebuild m1
 await 60 voters_are m2 2; down m1
 touch "$WORK/m1/data/store/rejoin"
