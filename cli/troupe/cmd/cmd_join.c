@@ -280,7 +280,8 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
     if (self.role != MACHINE_WORKER) self.address = a->address ? a->address : a->vars.node_ip;
     join_answer_t answer = {0};
     bool is_new = true;
-    err_t err = check_machine(a, master, why);
+    err_t err = a->replaced ? replacement_drop_damaged_files(&a->vars, why) : ERR_OK;
+    if (!err) err = check_machine(a, master, why);
     const char *topology = arena_printf(arena, "@cluster-%s", machine_role_text(self.role));
     if (!err && a->replaced) err = shared_settings_sync(&a->vars, why); // it writes lost copies
     if (!err && a->replaced) err = replacement_check_settings(topology, &a->vars, why);

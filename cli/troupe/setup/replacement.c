@@ -16,6 +16,7 @@
 #include "runtime/base/map.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
+#include "runtime/io/typed_file.h"
 #include "runtime/link/link.h"
 #include "runtime/retry/wait.h"
 #include "store/folder_link.h"
@@ -24,6 +25,7 @@
 #include <zmq.h>
 
 enum {
+    CONFIG_FILE_MAX_BYTES = 1 << 20,
     POLL_MS = 500,
     UNLINK_MS = 15 * 1000, // a master notices a stopped machine, and a leader is elected
     SILENCE_MS = 60 * 1000,
@@ -93,7 +95,33 @@ err_t replacement_check_settings(const char *topology, const topology_vars_t *va
     return err ? err : data_record_check_settings(&loaded, why);
 }
 
-// ---- the key ------------------------------------------------------------------------------------
+// ---- damaged files ------------------------------------------------------------------------------
+static err_t give_file_up(arena_t *arena, const char *path, why_t *why) {
+    const char *kept = arena_printf(arena, "%s.given-up-%lld", path, (long long)clock_wall_ms());
+    const err_t err = files_rename(files_real(), path, kept, why);
+    if (!err) printf("%s is damaged, and is called %s now\n", path, kept);
+    return err;
+}
+
+// A power cut can leave zero bytes. A file with a typing mistake is still text, and stays.
+static bool is_no_text(arena_t *arena, const char *path) {
+    text_t bytes = {.arena = arena};
+    if (fs_read(path, CONFIG_FILE_MAX_BYTES, &bytes, NULL)) return false;
+    const text_t text = typed_text(arena, text_str(&bytes), bytes.len);
+    return strlen(text_str(&text)) < text.len;
+}
+
+err_t replacement_drop_damaged_files(const topology_vars_t *vars, why_t *why) {
+    static const char *const names[] = {"topology.yaml", "store.yaml", "disk.yaml"};
+    CLEANUP(arena_done) arena_t arena = {0};
+    err_t err = ERR_OK;
+    for (size_t i = 0; !err && i < LENGTH_OF(names); i++) {
+        const char *path = arena_printf(&arena, "%s/%s", vars->config, names[i]);
+        if (is_no_text(&arena, path)) err = give_file_up(&arena, path, why);
+    }
+    return err;
+}
+
 err_t replacement_drop_damaged_key(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const char *path = arena_printf(&arena, "%s/keys/%s.cert_secret", vars->config, vars->node);
@@ -103,12 +131,10 @@ err_t replacement_drop_damaged_key(const topology_vars_t *vars, why_t *why) {
                           !link_read_key(path, "secret-key", secret_key, NULL) &&
                           !zmq_curve_public(derived, secret_key) && streq(derived, public_key);
     explicit_bzero(secret_key, sizeof secret_key);
-    if (is_sound) return ERR_OK;
-    return files_rename(files_real(), path,
-                        arena_printf(&arena, "%s.given-up-%lld", path, (long long)clock_wall_ms()),
-                        why);
+    return is_sound ? ERR_OK : give_file_up(&arena, path, why);
 }
 
+// ---- the key ------------------------------------------------------------------------------------
 static err_t confirm_lost_disk(const replacement_t *r, why_t *why) {
     const char *folder = data_record_find_unmounted(r->arena, r->vars);
     if (!folder) return ERR_OK;

@@ -22,6 +22,8 @@ typedef struct {
 err_t replacement_check_name(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the form of --backup and --before; each may be NULL. Only a master has the repository.
 err_t replacement_check_choice(const char *backup, const char *before, why_t *why) MUST_USE;
+// Sets the files that a join writes aside if they are no text.
+err_t replacement_drop_damaged_files(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Sets the machine's pair of keys aside if it cannot be used.
 err_t replacement_drop_damaged_key(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Refuses a machine that has lost a file with a protecting option (needed_files.h). No master has
