@@ -26,7 +26,7 @@ PROBLEM_ROW(LEADER_ELECTING, "LeaderElecting", ERROR, "cluster",
             "Try again in some seconds.")
 PROBLEM_ROW(MEMBERS_FORGOTTEN, "MembersForgotten", ERROR, "cluster",
             "Do not recover here: {cause}",
-            "Put the files of the other members back into /etc/troupe/machines.")
+            "Replace this master: see `troupe status` on another one.")
 PROBLEM_ROW(MASTER_LEFT_OUT, "MasterLeftOut", ERROR, "cluster",
             "The cluster serves at {node}, without this master",
             "Do not recover here. If `troupectl get machines` there lacks this one, or has its "

@@ -44,12 +44,13 @@ static err_t check_machine(const successor_t *s, const last_start_t *last, why_t
                        "restore or to give it up");
     if (s->is_in_place) return successor_check_old_cluster(s, why);
     if (!access(arena_printf(arena, "%s/" DISK_REJOIN_MARK, s->anew.dir), F_OK))
-        return why_set(why, ERR_CONFLICT,
-                       "this master is being rebuilt, and lacks data. Type the command on another "
-                       "master. If all are in this state: troupe down, put the newest "
-                       "%s.before-TIME in the place of the store, and type it again. Without one: "
-                       "troupe restore FILE",
-                       s->anew.dir);
+        return why_set(
+            why, ERR_CONFLICT,
+            "this master is being rebuilt, and lacks data. Type the command on another "
+            "master. If all are in this state: `troupe down`, `troupe accept store "
+            "%s.before-TIME` with the newest such folder, and recover again. Without one: "
+            "troupe restore FILE",
+            s->anew.dir);
     if (has_leader(o, arena))
         return why_set(why, ERR_CONFLICT,
                        "the cluster has a leader, so it needs no recovery; see `troupe status`");

@@ -213,8 +213,8 @@ static err_t refuse(const restore_job_t *job, restore_plan_t plan, why_t *why) {
     case RESTORE_PLAN_NO_KEYS:
         return why_set(
             why, ERR_INVALID,
-            "this file is a snapshot without keys. Use a file of `troupe backup`, or "
-            "copy /etc/troupe and /var/lib/troupe/pki and use `troupe snapshot restore`");
+            "this file is a snapshot without keys. First restore a file of `troupe backup`, "
+            "which may be older, and then this snapshot");
     default:
         assert(plan == RESTORE_PLAN_OTHER_MASTER && origin);
         return why_set(
@@ -450,7 +450,8 @@ static err_t restore_lost_config(const restore_job_t *job, why_t *why) {
     err_t err = backup_files_restore(job->arena, &renamed, &job->ops->vars, "config/", why);
     if (err) return err;
     puts("The missing files of the configuration are put back, as they were at the backup.\n"
-         "If machines or users have come or gone since, take their keys from another master.");
+         "If machines or users have come or gone since, replace this master: `sudo troupe token "
+         "create --replace NAME` on another one.");
     if (has_manifests)
         printf("Its manifests are in %s/" OLD_MANIFESTS ", and are not applied. Bring them up to "
                "date, then rename the folder to " MANIFEST_FOLDER ".\n",
@@ -477,10 +478,11 @@ static err_t restore_keys(const restore_job_t *job, why_t *why) {
     err_t err = check_keys(job, KEY_OCCASION_RESTORE_KEYS, &goes_back, why);
     if (!err) err = backup_keys_check_machine(job->arena, files, vars, why);
     if (!err && goes_back)
-        err = store_confirm(job->ops,
-                            RETIRED_KEYS
-                            " A newer backup or the folder pki of another master avoids that.",
-                            why);
+        err =
+            store_confirm(job->ops,
+                          RETIRED_KEYS " A newer backup avoids that, and so does the line of "
+                                       "`troupe token create --replace NAME` from another master.",
+                          why);
     else if (!err && job->ops->dry_run)
         err = store_confirm(job->ops, "Missing and damaged keys would be put back.", why);
     if (!err) err = write_keys(job, KEY_OCCASION_RESTORE_KEYS, why);

@@ -147,11 +147,16 @@ err_t key_folder_check(const key_folder_t *f, key_occasion_t occasion, why_t *wh
     const key_plan_t plan = key_folder_plan(f, occasion);
     if (!plan.is_refused) return ERR_OK;
     bool has_backup = occasion == KEY_OCCASION_RESTORE_KEYS || occasion == KEY_OCCASION_RESTORE;
-    return why_set(why, ERR_NOT_FOUND, "%s%s%s", describe_fault(f, plan.lacking),
-                   has_backup ? ", and this backup lacks it, too. Copy it from another master, or "
-                                "use a newer backup"
-                              : ". Copy it from another master, or take it from a backup that this "
-                                "master has made: `sudo troupe restore FILE --keys`",
+    const bool may_have_peers =
+        occasion == KEY_OCCASION_START_WITH_PEERS || occasion == KEY_OCCASION_RESTORE_KEYS;
+    return why_set(why, ERR_NOT_FOUND, "%s%s%s%s", describe_fault(f, plan.lacking),
+                   has_backup ? ", and this backup lacks it, too. Use a newer backup"
+                              : ". Take it from a backup that this master has made: `sudo troupe "
+                                "restore FILE --keys`",
+                   may_have_peers
+                       ? ". Or type `sudo troupe token create --replace NAME` on another "
+                         "master, and its line here. In a cluster made by hand, copy it from there"
+                       : "",
                    advise_last_way(f, occasion, plan.lacking));
 }
 

@@ -82,6 +82,10 @@ check "and serves the pod's data" until_true 60 eval 'CTL_HOST=b has_word on-m1 
 line=$(CTL_HOST=m3 line_for m3); down m3; rm -r "$WORK"/m3/data/{store,pki}
 check "a master that has lost its store and its keys is cured by its own line" join_with m3 "$line"
 check "it votes again" has_voters 3
+line=$(line_for m3); down m3; rm "$WORK/m3/data/pki/"{keyring,ca.crt}
+check_text "a start without keys names that cure" 'ca.crt is missing.*token create --replace' "$(t m3 up -d)"
+for file in topology store disk; do head -c 100 /dev/zero > "$WORK/m3/config/$file.yaml"; done
+check "it also writes the damaged files of an earlier join anew" join_with m3 "$line"
 check "and has the set-up of backups" until_true 30 eval 't m3 backup --list | grep good'
 
 keeper w1 late; folder=$WORK/a/data/volumes/$(ctl get pvc late -o 'jsonpath={.spec.volumeName}')
