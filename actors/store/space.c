@@ -246,8 +246,7 @@ void store_find_problems(actor_t *me, problems_t *out) {
     store_t *s = actor_state(me);
     arena_t *arena = out->arena;
     const char *own = s->args->member;
-    const char *kept =
-        s->args->kv || s->has_none_aside ? NULL : aside_find(arena, s->args->data_dir, 0);
+    const char *kept = s->args->kv || s->has_none_aside ? NULL : aside_find(arena, s->args->data_dir, 0);
     s->has_none_aside = !kept;
     if (s->damage) PROBLEMS_REPORT(out, PROBLEM_STORE_DAMAGED, .name = own, .cause = s->damage);
     if (kept) PROBLEMS_REPORT(out, PROBLEM_STORE_REPLACED, .name = own, .path = kept);

@@ -34,7 +34,7 @@
 
 enum { REPORTS_PER_HANG = 4, SERVES_LOOK_MS = 100 };
 enum { SIMULATED_BOOT_MS = 3000 }; // a killed simulated node is down long enough to be NotReady
-enum { PREPARE_STOP_MS = 500 };    // the parent may kill this process 1 s after SIGTERM
+enum { PREPARE_STOP_MS = 500 }; // the parent may kill this process 1 s after SIGTERM
 
 typedef struct {
     topology_vars_t vars;
@@ -390,8 +390,7 @@ static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
     if (!e && mends_files) e = shared_settings_restore(&t->vars, why);
     if (!e) shared_settings_publish(t, ret_of);
     if (!e) e = open_signals(ret_signal_fd, why);
-    if (!e && t->machines && access(t->machines, F_OK))
-        e = why_errno(why, errno, "%s", t->machines);
+    if (!e && t->machines && access(t->machines, F_OK)) e = why_errno(why, errno, "%s", t->machines);
     return e ? e : confinement_enter(arena, t, ret_of, o->verb, why);
 }
 

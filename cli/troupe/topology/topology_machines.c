@@ -41,9 +41,8 @@ err_t topology_check_members(const topology_t *t, size_t voters, why_t *why) {
     return why_set(why, ERR_NOT_FOUND,
                    "the store has %zu voters, but %s has the files of %zu. So this machine cannot "
                    "reach the others, and they may serve without it. If they do, type `sudo troupe "
-                   "token create --replace %s` on one, and its line here. "
-                   "If they run without a leader, type `sudo troupe down` here, and `sudo troupe "
-                   "recover` on one",
+                   "token create --replace %s` on one, and its line here. If they run without a "
+                   "leader, type `sudo troupe down` here, and `sudo troupe recover` on one",
                    voters, t->machines, files, t->vars.node);
 }
 
@@ -55,9 +54,8 @@ static err_t check_folder(const topology_t *t, machine_folder_t **ret_folder, wh
         return why_set(
             why, e,
             "the folder of machines %s is missing. Type `sudo troupe token create --replace %s` on "
-            "another master, and its line here. Or "
-            "take it from a backup: `sudo troupe restore FILE --keys`. If this is the only master, "
-            "`sudo troupe init` writes it anew",
+            "another master, and its line here. Or take it from a backup: `sudo troupe restore "
+            "FILE --keys`. If this is the only master, `sudo troupe init` writes it anew",
             t->machines, t->vars.node);
     return why_set(why, e,
                    "the folder of machines %s is missing: `troupe init` begins a cluster, `troupe "
