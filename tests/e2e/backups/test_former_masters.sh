@@ -26,7 +26,7 @@ await 60 voters_are m1 3 || exit 1
 check "a backup" t m1 backup "$WORK/backup"
 down m1 m2 m3
 said=$(t m4 restore "$WORK/backup" --node-ip "${IP_OF[m4]}" --yes)
-CTL_HOST=m4
+export CTL_HOST="m4"
 check "a new master joins the restored one" join_with m5 "$(join_line <<< "$said")" --master
 await 60 voters_are m4 2 || exit 1
 old_masters_stop "after the restore"
