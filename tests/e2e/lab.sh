@@ -25,7 +25,7 @@ LAB=tl$$
 NET=172.31.20
 PATIENCE_S=${TROUPE_TEST_PATIENCE_S:-0}
 LOG_DIR=${LOG_DIR:-$here/build/log/labs/$(basename "$0" .sh)}
-WORK=$(mktemp -d /tmp/troupe-lab-XXXXXX)
+WORK=$(mktemp -d /tmp/troupe-lab-XXXXXX) || exit 1
 export HOME=$WORK XDG_CONFIG_HOME= SHELL=/bin/sh # a test has settings of its own, and leaves none behind
 HOSTS=() JOBS=()
 declare -A INIT_PID IP_OF
@@ -307,7 +307,7 @@ lab_done() {
         if [ "/proc/${INIT_PID[$h]:-0}/ns/net" -ef "/run/netns/$LAB-$h" ]; then kill -9 "${INIT_PID[$h]}"; else INIT_PID[$h]=; fi
     done
     for h in "${HOSTS[@]}"; do [ -z "${INIT_PID[$h]:-}" ] || await_power_off "$h"; done
-    grep -o "$WORK[^ ]*" /proc/self/mounts | sort -r | while read -r m; do umount -l "$m" 2> /dev/null; done
+    grep -o "${WORK:?}[^ ]*" /proc/self/mounts | sort -r | while read -r m; do umount -l "$m" 2> /dev/null; done
     for h in 1 2 3; do cgroups_of_lab | xargs -r -d '\n' rmdir 2> /dev/null; done
     for h in "${HOSTS[@]}" lan; do ip netns del "$LAB-$h" 2> /dev/null; done
     rm -rf --one-file-system "$WORK"
