@@ -87,6 +87,15 @@ Test(older_masters, new_fields_wait_for_the_last_master)
                      "and master m has an earlier release; upgrade it");
     set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0+troupe-0.2.0\"}}");
     cr_expect_str_eq(rig_create(rig, POD("b", "hostnameOverride: x, ")), "CREATED");
+    static const char demanding[] =
+        "{kind: Experiment, apiVersion: chaos.troupe.io/v1, metadata: {name: e}, spec: {duration: "
+        "1s, "
+        "steadyState: [{type: HTTP, address: 'http://192.0.2.1/', maxGap: 1s}]}}";
+    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0+troupe-0.3.0.g1a2b3c4d\"}}");
+    answer = rig_create(rig, demanding);
+    cr_expect(strstr(answer, "maxGap needs Troupe 0.4.0 on all masters"), "%s", answer);
+    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0+troupe-0.4.0.g1a2b3c4d\"}}");
+    cr_expect_str_eq(rig_create(rig, demanding), "CREATED");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }
