@@ -33,6 +33,7 @@ enum {
     TAG_PODS,
     TAG_NODES,
     TAG_SERVICES,
+    TAG_INGRESSES,
     TAG_DEPLOYMENTS,
     TAG_SETS,
     TAG_STATEFUL_SETS,
@@ -62,7 +63,7 @@ typedef struct {
     election_t election;
     catch_up_t catch_up;            // with what a predecessor wrote
     informers_t experiments, world; // world: while a run is under way
-    informer_t *nodes, *services;
+    informer_t *nodes, *services, *ingresses;
     workloads_t workloads;
     run_t *run;    // owned
     uint64_t runs; // so many were begun here
@@ -165,14 +166,18 @@ static bool is_steady(chaos_t *self, int64_t *ret_as_of_ms, const char **ret_wha
 static url_route_t plan_route(const chaos_t *self, run_address_t *address) {
     arena_t *arena = actor_arena(self->me);
     const records_t services = informer_all(self->services), nodes = informer_all(self->nodes),
-                    pods = informer_all(self->workloads.pods);
+                    pods = informer_all(self->workloads.pods), ingresses = informer_all(self->ingresses);
     const client_route_view_t view = {.master = actor_name(self->me),
+                                      .host = address->monitor.host,
+                                      .path = address->monitor.address.url.path,
                                       .services = records_objects(arena, services),
                                       .services_len = services.len,
                                       .nodes = records_objects(arena, nodes),
                                       .nodes_len = nodes.len,
                                       .pods = records_objects(arena, pods),
                                       .pods_len = pods.len,
+                                      .ingresses = records_objects(arena, ingresses),
+                                      .ingresses_len = ingresses.len,
                                       .hits = self->run->hits.at,
                                       .hits_len = self->run->given,
                                       .now_ms = actor_now_ms(self->me)};
@@ -604,6 +609,7 @@ static void begin_run(chaos_t *self, const Experiments__Experiment *x) {
     self->workloads.pods = follow(self, "", "Pod", TAG_PODS);
     self->nodes = follow(self, "", "Node", TAG_NODES);
     self->services = follow(self, "", "Service", TAG_SERVICES);
+    self->ingresses = follow(self, "networking.k8s.io", "Ingress", TAG_INGRESSES);
     self->workloads.deployments = follow(self, "apps", "Deployment", TAG_DEPLOYMENTS);
     self->workloads.sets = follow(self, "apps", "ReplicaSet", TAG_SETS);
     self->workloads.stateful_sets = follow(self, "apps", "StatefulSet", TAG_STATEFUL_SETS);

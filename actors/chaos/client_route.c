@@ -2,8 +2,10 @@
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/troupe/experiment.h"
+#include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/load_balancer.h"
+#include <strings.h>
 
 enum { POD_FAULT_LATE_MS = 1000 }; // a pod's fault begins a little after its order
 
@@ -156,21 +158,31 @@ static int32_t find_target_port(const Core__ServicePort *port, const Core__Pod *
 }
 
 // Returns the place of the pod's latest fault among the hits, from 1. 0: it has none now.
-static size_t find_pod_fault(const client_route_view_t *view, const Core__Pod *pod) {
+static size_t find_pod_fault(const client_route_view_t *view, const Core__Pod *pod,
+                             int64_t late_ms) {
     CLEANUP(free_charp)
     char *target =
         str_printf(EXPERIMENT_PODS "%s/%s", pod->metadata->namespace_, pod->metadata->name);
     for (size_t i = view->hits_len; i > 0; i--)
-        if (view->now_ms < view->hits[i - 1].end_ms + POD_FAULT_LATE_MS &&
+        if (view->now_ms < view->hits[i - 1].end_ms + late_ms &&
             streq(view->hits[i - 1].target, target))
             return i;
     return 0;
 }
 
+static bool gets_clients(const Core__Service *service, const Core__Pod *pod) {
+    return is_endpoint(service, pod) && !pod->metadata->deletiontimestamp && pod->status &&
+           !is_empty(pod->spec->nodename);
+}
+
+static bool has_affinity(const Core__Service *service) {
+    return streq(or_empty(service->spec->sessionaffinity), "ClientIP");
+}
+
 // Returns true if the choice of a pod depends on who the client is, or where it is.
 static bool ties_clients(const Core__Service *service, bool is_inside) {
     const Core__ServiceSpec *spec = service->spec;
-    return streq(or_empty(spec->sessionaffinity), "ClientIP") ||
+    return has_affinity(service) ||
            (is_inside && streq(or_empty(spec->internaltrafficpolicy), "Local")) ||
            !is_empty(spec->trafficdistribution) ||
            object_annotation(&service->base, "service.kubernetes.io/topology-mode") ||
@@ -194,13 +206,12 @@ static url_route_t follow_hit_pod(const client_route_view_t *view, const Core__S
     size_t worst = 0;
     for (size_t i = 0; i < view->pods_len; i++) {
         const Core__Pod *pod = view->pods[i];
-        if (!is_endpoint(service, pod) || pod->metadata->deletiontimestamp || !pod->status ||
-            is_empty(pod->spec->nodename) ||
+        if (!gets_clients(service, pod) ||
             (is_local && *entrance && !streq(pod->spec->nodename, entrance)))
             continue;
         const size_t rank = has_fault(view, pod->spec->nodename, false) ? SIZE_MAX
-                            : needs_entrance                            ? 0
-                                                                        : find_pod_fault(view, pod);
+                            : needs_entrance ? 0
+                                             : find_pod_fault(view, pod, POD_FAULT_LATE_MS);
         const uint16_t number = (uint16_t)find_target_port(port, pod);
         for (size_t k = 0; rank > worst && number && k < pod->status->n_podips; k++) {
             const ip_t ip = ip_parse(or_empty(pod->status->podips[k]->ip));
@@ -210,6 +221,73 @@ static url_route_t follow_hit_pod(const client_route_view_t *view, const Core__S
         }
     }
     return route;
+}
+
+// ---- the ingress --------------------------------------------------------------------------------
+
+static bool is_backend(const Networking__IngressBackend *backend, const Core__Service *service) {
+    return backend && backend->service &&
+           streq(or_empty(backend->service->name), service->metadata->name);
+}
+
+// `host` may have a port.
+static bool covers_host(const char *pattern, const char *host) {
+    if (*pattern == '*') {
+        pattern++;
+        host += strcspn(host, ".");
+    }
+    const size_t len = strlen(pattern);
+    return !len || (len == strcspn(host, ":") && !strncasecmp(pattern, host, len));
+}
+
+// Also counts a rule that a narrower one overrides.
+static bool may_route_to(const client_route_view_t *view, const Networking__Ingress *ingress,
+                         const Core__Service *service) {
+    const Networking__IngressSpec *spec = ingress->spec;
+    if (!spec || !streq(ingress->metadata->namespace_, service->metadata->namespace_)) return false;
+    CLEANUP(arena_done) arena_t scratch = {0};
+    for (size_t i = 0; i < spec->n_rules; i++) {
+        const Networking__IngressRuleValue *value = spec->rules[i]->ingressrulevalue;
+        if (!value || !value->http || !covers_host(or_empty(spec->rules[i]->host), view->host))
+            continue;
+        for (size_t k = 0; k < value->http->n_paths; k++) {
+            const Networking__HTTPIngressPath *one = value->http->paths[k];
+            if (is_backend(one->backend, service) &&
+                has_prefix(ingress_normal_path(&scratch, view->path, INGRESS_EXACT),
+                           ingress_normal_path(&scratch, or_empty(one->path), INGRESS_PREFIX)))
+                return true;
+        }
+    }
+    return is_backend(spec->defaultbackend, service);
+}
+
+// The routes of Gateways are not known here, so one with that port may lead to any Service.
+static bool may_be_behind_url(const client_route_view_t *view, const Core__Service *service,
+                              uint16_t port) {
+    for (size_t i = 0; i < view->ingresses_len; i++)
+        if (may_route_to(view, view->ingresses[i], service)) return true;
+    for (size_t i = 0; i < view->services_len; i++)
+        for (size_t k = 0; k < view->services[i]->spec->n_ports; k++)
+            if (view->services[i]->spec->ports[k]->port == port &&
+                load_balancer_has_gateway_label(view->services[i]))
+                return true;
+    return false;
+}
+
+// The ingress gives the master always the same pod, and cannot be asked for another one.
+static bool has_hit_pod_behind_ingress(const client_route_view_t *view, uint16_t port) {
+    for (size_t i = 0; i < view->services_len; i++) {
+        const Core__Service *service = view->services[i];
+        if (!has_affinity(service) || !service->spec->n_selector) continue;
+        bool is_hit = false;
+        for (size_t k = 0; !is_hit && k < view->pods_len; k++) {
+            const Core__Pod *pod = view->pods[k];
+            is_hit = gets_clients(service, pod) &&
+                     (has_fault(view, pod->spec->nodename, false) || find_pod_fault(view, pod, 0));
+        }
+        if (is_hit && may_be_behind_url(view, service, port)) return true;
+    }
+    return false;
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
@@ -240,5 +318,8 @@ url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t
             return follow_hit_pod(view, service, one, is_inside, route);
         }
     }
+    if (has_hit_pod_behind_ingress(view, port))
+        return (url_route_t){.closed = "the ingress may tie clients to a pod with a fault; "
+                                       "use the address of its Service to measure them"};
     return direct;
 }

@@ -5,13 +5,16 @@
 // its network. So its plain request misses the faults of the machine at which a client enters.
 #pragma once
 #include "actors/chaos/run.h"
+#include "k8s/networking_v1.pb-c.h"
 
 typedef struct {
-    const char *master; // the machine that measures
+    const char *master;      // the machine that measures
+    const char *host, *path; // of the request
     const Core__Service *const *services;
     const Core__Node *const *nodes;
     const Core__Pod *const *pods;
-    size_t services_len, nodes_len, pods_len;
+    const Networking__Ingress *const *ingresses;
+    size_t services_len, nodes_len, pods_len, ingresses_len;
     const hit_t *hits; // those whose orders were sent
     size_t hits_len;
     int64_t now_ms;
@@ -19,7 +22,8 @@ typedef struct {
 
 // Leads through the node port of the machine at which a client enters. If the master cannot take a
 // client's way, the route is closed while a fault may have cut that way. If the Service ties
-// clients to pods, it leads to a pod with a fault. `announcer` is the last node that could take the
-// address. The caller keeps it between calls, from NULL on, and frees it.
+// clients to pods, it leads to a pod with a fault; through the ingress, it is closed during that
+// fault. `announcer` is the last node that could take the address. The caller keeps it between
+// calls, from NULL on, and frees it.
 url_route_t client_route_plan(const client_route_view_t *view, ip_t ip, uint16_t port,
                               char **announcer);

@@ -127,7 +127,12 @@ check_text "and availability be demanded" 'Failed .*minAvailability is 99' "$(re
     faults: [{action: drop, probability: 0.5, targets: [pods/default/app=web]}]")"
 ctl apply -f - > /dev/null <<< '{apiVersion: v1, kind: Service, metadata: {name: sticky}, spec: {sessionAffinity: ClientIP, selector: {app: web}, ports: [{port: 81, targetPort: 80}]}}'
 sticky="steadyState: [{type: HTTP, address: 'http://$(ctl get service sticky -o jsonpath='{.spec.clusterIP}'):81/hostname', maxGap: 2s}]"
+ctl apply -f - > /dev/null <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: sticky}, spec: {rules: [{host: sticky.example.com,
+    http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: sticky, port: {number: 81}}}}]}}]}}'
+ingress="steadyState: [{type: HTTP, address: 'http://${IP_OF[w1]}/hostname', host: sticky.example.com, maxGap: 2s}]"
 for pod in web-0 web-1; do
+    check_text "behind an Ingress, the clients that are tied to $pod count" 'Failed .*had a gap of .* maxGap is 2s' \
+        "$(report "ingress-$pod" "$ingress, faults: [{action: pause, targets: [pods/default/$pod], at: 500ms, for: 4s}]")"
     check_text "with affinity, the clients of $pod count" 'Failed .*had a gap of .* maxGap is 2s' \
         "$(report "sticky-$pod" "$sticky, faults: [{action: partition, targets: [pods/default/$pod], at: 500ms, for: 4s}]")"
 done

@@ -3,8 +3,9 @@
 #include "support/build.h"
 #include "support/leaks.h"
 
-#define SERVICE                                                              \
-    "metadata.namespace=a; spec.type=LoadBalancer; spec.selector[app]=web; " \
+#define SERVICE                                        \
+    "metadata.namespace=a; metadata.name=web; "        \
+    "spec.type=LoadBalancer; spec.selector[app]=web; " \
     "spec.ports[0].port=80; "
 #define PORT   "spec.ports[0].nodePort=30080; "
 #define LISTED "status.loadBalancer.ingress[0].ip=10.0.0.240; "
@@ -21,6 +22,8 @@ typedef struct {
     const char *pod_node; // of the Service's ready pod
     const char *wanted;
     const char *pod_fields; // further ones, or NULL
+    const char *ingress;    // or NULL
+    const char *gateway;    // its Service, or NULL
 } route_case_t;
 
 static const void *node_of(arena_t *arena, const char *name, const char *ip) {
@@ -34,7 +37,12 @@ static const void *node_of(arena_t *arena, const char *name, const char *ip) {
 static const char *plan_with(arena_t *arena, const route_case_t *c, const hit_t *hit,
                              int64_t now_ms, char **announcer) {
     const Core__Node *nodes[] = {node_of(arena, "m", "10.0.0.1"), node_of(arena, "w", "10.0.0.2")};
-    const Core__Service *service = (const void *)build(arena, service_kind.type, c->service);
+    const Core__Service *services[] = {
+        (const void *)build(arena, service_kind.type, c->service),
+        c->gateway ? (const void *)build(arena, service_kind.type, c->gateway) : NULL};
+    const Networking__Ingress *ingress =
+        c->ingress ? (const void *)build(arena, &networking__ingress__descriptor, c->ingress)
+                   : NULL;
     const Core__Pod *pod = (const void *)build(
         arena, pod_kind.type,
         arena_printf(arena,
@@ -46,8 +54,12 @@ static const char *plan_with(arena_t *arena, const route_case_t *c, const hit_t 
                      c->pod_node));
     if (c->pod_fields) build_into(arena, (void *)pod, c->pod_fields);
     const client_route_view_t view = {.master = "m",
-                                      .services = &service,
-                                      .services_len = 1,
+                                      .host = "Shop.example.com:80",
+                                      .path = "/%63art/1?a=b",
+                                      .ingresses = &ingress,
+                                      .ingresses_len = ingress != NULL,
+                                      .services = services,
+                                      .services_len = c->gateway ? 2 : 1,
                                       .nodes = nodes,
                                       .nodes_len = 2,
                                       .pods = &pod,
@@ -176,4 +188,50 @@ Test(client_route, a_client_that_is_tied_to_a_pod_has_the_one_that_is_hit)
         cr_expect_str_eq(plan(&arena, &cases[i], 99), cases[i].wanted, "case %zu", i);
     cr_expect_str_eq(plan(&arena, &cases[0], 1099), AT_THE_POD);
     cr_expect_str_eq(plan(&arena, &cases[0], 1100), "10.96.0.7:80");
+}
+
+#define PATH "spec.rules[0].ingressRuleValue.http.paths[0]."
+#define RULE(host, path)                                                              \
+    "metadata.namespace=a; spec.rules[0].host=" host "; " PATH "path=" path "; " PATH \
+    "backend.service.name=web; "
+#define SHOP RULE("shop.example.com", "/")
+#define GATEWAY(port)                                                            \
+    "metadata.labels[service.kubernetes.io/service-proxy-name]=troupe-gateway; " \
+    "spec.ports[0].port=" port
+
+Test(client_route, the_ingress_is_closed_while_it_ties_clients_to_a_pod_that_is_hit)
+{
+    static const char open[] = "10.0.0.1:80", pod[] = "pods/a/web";
+    static const struct {
+        const char *service, *target, *wanted, *ingress, *gateway, *pod_fields;
+    } cases[] = {
+        {STICKY, pod, "closed", SHOP},
+        {STICKY, "node/w", "closed", SHOP},
+        {STICKY, pod, "closed", RULE("*.example.com", "/cart/")},
+        {STICKY, pod, "closed", RULE("", "/")},
+        {STICKY, pod, "closed", "metadata.namespace=a; spec.defaultBackend.service.name=web"},
+        {STICKY, pod, "closed", NULL, GATEWAY("80")},
+        {STICKY, pod, open, NULL, GATEWAY("81")},
+        {STICKY, pod, open},
+        {TIED, pod, open, SHOP},
+        {STICKY, "pods/a/db", open, SHOP},
+        {STICKY, pod, open, RULE("shop.example.co", "/")},
+        {STICKY, pod, open, RULE("shop.example.com", "/admin")},
+        {STICKY, pod, open, SHOP "metadata.namespace=b"},
+        {STICKY, pod, open, SHOP PATH "backend.service.name=db"},
+        {STICKY, pod, open, SHOP, NULL, "status.conditions[0].status=False"},
+    };
+    CLEANUP(arena_done) arena_t arena = {0};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++) {
+        const route_case_t c = {.service = cases[i].service,
+                                .ip = "10.0.0.1",
+                                .port = 80,
+                                .target = cases[i].target,
+                                .pod_node = "w",
+                                .pod_fields = cases[i].pod_fields,
+                                .ingress = cases[i].ingress,
+                                .gateway = cases[i].gateway};
+        cr_expect_str_eq(plan(&arena, &c, 99), cases[i].wanted, "case %zu", i);
+        cr_expect_str_eq(plan(&arena, &c, 100), open, "case %zu, later", i);
+    }
 }
