@@ -160,7 +160,9 @@ err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_fol
                        "%s` deletes it and frees the name",
                        link, name);
     const char *mark = arena_printf(arena, "%s/" STOPPING, link);
-    if (!fs_is_missing(mark)) err = await_end(name, link, keeper_of(link), why);
+    // The children of a killed keeper hold its lock while they shut down.
+    const pid_t keeper = keeper_of(link);
+    if (!fs_is_missing(mark) || !lock_pid_lives(keeper)) err = await_end(name, link, keeper, why);
     if (!err) (void)unlink(mark);
     CLEANUP(free_charp) char *folder = realpath(link, NULL);
     *ret_folder = arena_strdup(arena, folder);

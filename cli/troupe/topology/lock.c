@@ -20,7 +20,7 @@ static pid_t read_pid(int fd) {
 }
 
 // One that has ended but that nobody has reaped yet does not live: kill(2) would say that it does.
-static bool lives(pid_t pid) {
+bool lock_pid_lives(pid_t pid) {
     CLEANUP(close_fdp) int fd = pid > 0 ? pidfd_open(pid, 0) : -1;
     struct pollfd end = {fd, POLLIN, 0};
     return fd >= 0 && poll(&end, 1, 0) == 0;
@@ -41,7 +41,7 @@ err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) {
     while (flock(fd, LOCK_EX | LOCK_NB) < 0) {
         if (errno != EWOULDBLOCK && errno != EINTR) return why_errno(why, errno, "lock %s", path);
         pid_t pid = read_pid(fd);
-        if (lives(pid) || clock_monotonic_ms() >= deadline_ms)
+        if (lock_pid_lives(pid) || clock_monotonic_ms() >= deadline_ms)
             return why_set(why, ERR_EXISTS, "%s is held by process %d", path, (int)pid);
         wait_for(WAIT_STEP_MS);
     }
@@ -55,7 +55,7 @@ err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) {
 
 err_t lock_take_public(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) {
     err_t err = lock_take(path, wait_ms, ret_fd, why);
-    if (err == ERR_EXISTS && !lives((pid_t)fs_number_after(path, "")) && !unlink(path))
+    if (err == ERR_EXISTS && !lock_pid_lives((pid_t)fs_number_after(path, "")) && !unlink(path))
         err = lock_take(path, 0, ret_fd, why);
     if (!err) (void)fchmod(*ret_fd, 0644);
     return err;
@@ -79,7 +79,8 @@ static bool is_parent(pid_t pid) {
     CLEANUP(text_done) text_t line = TEXT_HEAP;
     if (process < 0 || own_process_arguments(process, &line)) return false;
     size_t verb_at = strlen(text_str(&line)) + 1;
-    return verb_at < line.len && (streq(line.at + verb_at, "up") || streq(line.at + verb_at, "run"));
+    return verb_at < line.len &&
+           (streq(line.at + verb_at, "up") || streq(line.at + verb_at, "run"));
 }
 
 err_t lock_check_run_folder(const topology_vars_t *vars, why_t *why) {

@@ -10,13 +10,15 @@
 
 // Creates the file where needed, locks it and writes our pid into it. A holder that is not a live
 // process of that pid (children of a killed parent) is waited for, wait_ms at most.
-// ERR_EXISTS: held; `why` names the pid. No other account can open the file, and so none can lock it.
+// ERR_EXISTS: held; `why` names the pid. No other account can open the file, and so none can lock
+// it.
 err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) MUST_USE;
 // The same for a file that all accounts can read, and therefore lock. If the process that it names
 // has exited, the file is replaced.
 err_t lock_take_public(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) MUST_USE;
 // Who holds it? ERR_NOT_FOUND: nobody (or no such file).
 err_t lock_holder(const char *path, pid_t *ret_pid, why_t *why) MUST_USE;
+bool lock_pid_lives(pid_t pid); // of a holder; false: only its children have the lock
 // ERR_EXISTS, with the next step: Troupe runs on the data folder, but the run folder lacks its pid
 // file, so that `troupe down` would not find it.
 err_t lock_check_run_folder(const topology_vars_t *vars, why_t *why) MUST_USE;

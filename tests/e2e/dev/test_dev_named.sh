@@ -211,6 +211,11 @@ await 30 test -e "$CACHE/clusters/shop/stopping"
 check "a start waits for a stop" dev start shop
 wait $! || not_ok "the stop succeeds"
 soon "and then runs" fetch 30080
+await 30 ctl chaos pause pods/default/p --for=1h
+before=$(< "$CACHE/clusters/shop.lock"); on h1 kill -KILL "$before"
+check "a start also waits for the shutdown after a kill of the first process" dev start shop
+check_changed "and makes a new one" "$before" "$(< "$CACHE/clusters/shop.lock")"
+soon "which runs" fetch 30080
 kill_all
 mv src moved
 check_text "a missing folder is named" "$PWD/src: that is no folder" "$(dev start shop)"
