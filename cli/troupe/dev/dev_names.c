@@ -117,7 +117,7 @@ err_t dev_name_publish(dev_name_t *name, const char *folder, bool keeps_folder, 
     if (keeps_folder) dev_folder_keep(folder);
     dev_session_set_variables(name->link, DEV_PRINT_EXPORTS);
     prctl(PR_SET_PDEATHSIG, 0);
-    for (int fd = 0; fd <= STDERR_FILENO; fd++) dup2(null_fd, fd);
+    for (int fd = 0; null_fd >= 0 && fd <= STDERR_FILENO; fd++) dup2(null_fd, fd);
     (void)!chdir("/");
     return write(name->ready_fd, "", 1) == 1 ? ERR_OK : why_errno(why, errno, "report the start");
 }
