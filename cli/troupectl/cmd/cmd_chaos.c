@@ -1,7 +1,7 @@
 // Faults on purpose: set on actors, processes, nodes and links; listed; cleared. Each ends by
 // itself.
-#include "cli/troupectl/ctl.h"
 #include "cli/troupectl/cmd/chaos_pods.h"
+#include "cli/troupectl/ctl.h"
 #include "cli/troupectl/view/timeline.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
@@ -141,7 +141,8 @@ static bool kills_api_server(const Actor__ActorInfos *actors, const Chaos__Injec
     return false;
 }
 
-// Returns the machines of `troupe dev --containers`; none if the cluster is not named by its socket.
+// Returns the machines of `troupe dev --containers`; none if the cluster is not named by its
+// socket.
 static dev_switch_t read_machines(ctl_t *ctl) {
     return ctl->o.server || ctl_config_file(ctl) ? (dev_switch_t){0}
                                                  : dev_switch_read(&ctl->arena, ctl_socket(ctl));
@@ -180,7 +181,8 @@ static int inject(ctl_t *ctl, Actor__FaultRule__Kind kind) {
     if (lacks_masters(ctl) && switch_directly(ctl, &rule)) return 0;
     why_t why;
     const err_t err = ctl_connect(ctl, &why); // A master may be on while its Troupe has died.
-    if (err) return err == ERR_UNAVAILABLE && switch_directly(ctl, &rule) ? 0 : refuse("%s", why.text);
+    if (err)
+        return err == ERR_UNAVAILABLE && switch_directly(ctl, &rule) ? 0 : refuse("%s", why.text);
     Actor__ListActors list = {PROTOBUF_C_MESSAGE_INIT(&actor__list_actors__descriptor)};
     void *actors, *answer;
     failure_t failure;
@@ -269,8 +271,8 @@ static int list(ctl_t *ctl) {
         const Actor__FaultRule *r = faults->rules[i];
         const char *left =
             r->for_ms ? arena_printf(&ctl->arena, "%.1fs", r->for_ms / 1000.0) : "no end";
-        printf("%-12s %-10s %-16s %-8s %s\n", r->name, fault_rule_action(r),
-               r->process, left, what(ctl, r));
+        printf("%-12s %-10s %-16s %-8s %s\n", r->name, fault_rule_action(r), r->process, left,
+               what(ctl, r));
     }
     return 0;
 }
@@ -356,7 +358,8 @@ static int resume(ctl_t *ctl) {
     void *answer;
     failure_t failure;
     const bool had_no_master = lacks_masters(ctl);
-    const bool has_started = switch_machines(ctl, "start", ctl->words.at + 1, ctl->words.len - 1, 0);
+    const bool has_started =
+        switch_machines(ctl, "start", ctl->words.at + 1, ctl->words.len - 1, 0);
     if (has_started && had_no_master) return 0;
     if (ask_faults(ctl, &answer, &failure)) return refuse_failure(&failure);
     chaos_pods_add_names(ctl);
@@ -396,7 +399,7 @@ static void print_components(ctl_t *ctl, const Experiments__ExperimentStatus *s)
 static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
     const Experiments__ExperimentStatus *s = x->status;
     printf("Experiment %s: %s", x->metadata->name, s && s->phase ? s->phase : "Pending");
-    if (s && !is_empty(s->verdict)) 
+    if (s && !is_empty(s->verdict))
         printf(", %s (%s)", s->verdict, experiment_print_availability(&ctl->arena, s));
     printf("\n");
     if (!s) return;
@@ -409,6 +412,12 @@ static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
         if (streq(or_empty(f->outcome), EXPERIMENT_RESTARTED))
             printf("  warning: fault %s: %s: %s\n", f->name, f->target, or_empty(f->message));
     }
+    const char *unnoticed = is_empty(s->verdict) ? NULL : experiment_find_unnoticed_pod(s);
+    if (unnoticed)
+        printf(
+            "  warning: no request has failed during the fault of %s. If other clients depend on "
+            "that pod, they were not measured\n",
+            unnoticed);
     printf("\n%-26s %-11s %8s  %s\n", "INVARIANT", "HOLDS", "CHECKED", "MESSAGE");
     for (size_t i = 0; i < s->n_invariants; i++) {
         const Experiments__ExperimentInvariant *one = s->invariants[i];
@@ -433,7 +442,8 @@ static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
     print_components(ctl, s);
     if (!s->n_errors) {
         bool has_failures = false;
-        for (size_t i = 0; i < s->n_availability; i++) has_failures |= s->availability[i]->failures > 0;
+        for (size_t i = 0; i < s->n_availability; i++)
+            has_failures |= s->availability[i]->failures > 0;
         if (s->starttime && !has_failures) printf("\nNo client saw an error.\n");
         return;
     }

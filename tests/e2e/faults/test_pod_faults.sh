@@ -136,6 +136,8 @@ for pod in web-0 web-1; do
     check_text "with affinity, the clients of $pod count" 'Failed .*had a gap of .* maxGap is 2s' \
         "$(report "sticky-$pod" "$sticky, faults: [{action: partition, targets: [pods/default/$pod], at: 500ms, for: 4s}]")"
 done
+check_text "a fault that no request notices is named" 'Passed .*warning: no request has failed during the fault of pods/default/db-0' \
+    "$(report unnoticed "duration: 1s, steadyState: [{type: HTTP, address: '$url'}], faults: [{action: pause, targets: [pods/default/db-0], for: 1s}]")"
 check_text "time without a measure counts as a gap" 'Failed .*no master has measured .* maxGap is 1s' \
     "$(report unmeasured "steadyState: [{type: HTTP, address: '$url', maxGap: 1s}], faults: [{action: pause, targets: [node/m1], at: 500ms, for: 3s}]")"
 check_text "a verdict without a URL says so" 'Passed \(no URL was measured\)' "$(report blind 'faults: [{action: partition, targets: ["pods/default/app=web:pods/default/app=db"]}]')"

@@ -54,6 +54,13 @@ const describeAvailability = ({ address, requests = 0, failures = 0, longestGapM
     + (clientErrors ? `; ${clientErrors} answers with a status of 4xx count as available` : '')
     + (unmeasuredMillis ? `; no master has measured ${(unmeasuredMillis / 1000).toFixed(1)} s, which count as failed` : '');
 
+/** Names a pod that was frozen or cut off although no request has failed. @param {ExperimentRow} experiment */
+function describeUnnoticed({ status }) {
+    const pod = status?.faults?.find(({ target, action }) => target?.startsWith('pods/') && (action === 'pause' || action === 'partition'));
+    return pod && status?.verdict && status.availability?.length && status.availability.every(({ failures }) => !failures)
+        ? `No request has failed during the fault of ${pod.target}. If other clients depend on that pod, they were not measured.` : '';
+}
+
 /** @param {ExperimentRow} experiment */
 function report(experiment) {
     const { phase = 'Pending', verdict, message, faults = [], invariants = [], errors = [], availability = [] } = experiment.status ?? {};
@@ -61,7 +68,7 @@ function report(experiment) {
     return [
         h('h2', {}, experiment.metadata.name, h('span.tag.verdict', { class: verdict === 'Passed' ? 'ready' : verdict ? 'bad' : 'waits' }, verdict || phase)),
         verdict && h('p.availability', {}, availability.filter(one => one.requests).map(describeAvailability).join('; ') || 'No URL was measured.'),
-        message && h('p', {}, message),
+        ...[message, describeUnnoticed(experiment)].filter(Boolean).map(text => h('p', {}, text)),
         ...timeline(experiment),
         faults.length > 0 && table(['Fault', 'Target', 'At', 'Detected after', 'Recovered after', 'Note'],
             faults.map(one => [one.action, one.target, time(one.atMillis), time(one.detectedMillis), time(one.recoveredMillis), one.message]), 'faults'),

@@ -105,3 +105,16 @@ const char *experiment_print_availability(arena_t *arena,
     }
     return out.len ? out.at : "no URL was measured";
 }
+
+const char *experiment_find_unnoticed_pod(const Experiments__ExperimentStatus *status) {
+    static const char *const stopping[] = {"pause", "partition", NULL};
+    for (size_t i = 0; i < status->n_availability; i++)
+        if (status->availability[i]->failures) return NULL;
+    for (size_t i = 0; status->n_availability && i < status->n_faults; i++) {
+        const Experiments__ExperimentStrike *one = status->faults[i];
+        if (has_prefix(or_empty(one->target), EXPERIMENT_PODS) &&
+            str_list_ended_has(stopping, or_empty(one->action)))
+            return one->target;
+    }
+    return NULL;
+}

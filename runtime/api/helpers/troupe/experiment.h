@@ -54,3 +54,6 @@ err_t experiment_read_address(arena_t *arena, const char *text, experiment_addre
 // is none. It stands beside each verdict, which alone says little about the user's service.
 const char *experiment_print_availability(arena_t *arena,
                                           const Experiments__ExperimentStatus *status);
+// Returns a pod that was frozen or cut off although no request to any URL has failed, or NULL. Such
+// a run cannot tell a service that copes from requests that never depended on that pod.
+const char *experiment_find_unnoticed_pod(const Experiments__ExperimentStatus *status);
