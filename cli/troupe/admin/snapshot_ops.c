@@ -1,4 +1,5 @@
 #include "cli/troupe/admin/snapshot_ops.h"
+#include "runtime/api/helpers/troupe/object_keys.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/vec.h"
@@ -151,6 +152,21 @@ err_t snapshot_save(const store_ops_t *o, const char *path, const Store__Snapsho
     return err;
 }
 
+// Returns the first certificate of the ConfigMap that has the cluster's CA, or NULL.
+static const char *find_ca(arena_t *arena, const Store__SnapshotChunk *chunk) {
+    static const char key[] = KEYS_REGISTRY "configmaps/kube-system/kube-root-ca.crt";
+    static const char begin[] = "-----BEGIN CERTIFICATE-----", end[] = "-----END CERTIFICATE-----";
+    for (size_t i = 0; i < chunk->n_kvs; i++) {
+        const Store__KeyValue *kv = chunk->kvs[i];
+        if (kv->key.len != strlen(key) || memcmp(kv->key.data, key, kv->key.len) != 0) continue;
+        const char *first = memmem(kv->value.data, kv->value.len, begin, strlen(begin));
+        const char *last = memmem(kv->value.data, kv->value.len, end, strlen(end));
+        if (first && last && first < last)
+            return arena_printf(arena, "%.*s%s\n", (int)(last - first), first, end);
+    }
+    return NULL;
+}
+
 err_t snapshot_verify(arena_t *arena, const char *path, snapshot_content_t *ret, why_t *why) {
     snapshot_reader_t *reader = NULL;
     err_t err = snapshot_open(files_real(), path, &reader, why);
@@ -163,6 +179,7 @@ err_t snapshot_verify(arena_t *arena, const char *path, snapshot_content_t *ret,
         err = snapshot_next(reader, &page, &chunk, why);
         has_more = !err && chunk;
         if (has_more && chunk->origin) ret->machine.origin = msg_dup(arena, &chunk->origin->base);
+        if (has_more && !ret->ca) ret->ca = find_ca(arena, chunk);
         for (size_t i = 0; has_more && i < chunk->n_files; i++)
             vec_push(&files, msg_dup(arena, &chunk->files[i]->base));
         store_progress.tell(NULL, "reading, bytes", snapshot_read(reader)->bytes,

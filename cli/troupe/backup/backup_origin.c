@@ -5,14 +5,13 @@
 #include "runtime/crypto/pki.h"
 #include "store/lineage.h"
 
-static bool is_same_ca(const char *own, const Store__SnapshotFile *saved) {
+static bool is_same_ca(const char *own, const char *saved) {
     char ours[PKI_HASH_MAX], theirs[PKI_HASH_MAX];
     return *own && !pki_key_hash(own, strlen(own), ours, NULL) &&
-           !pki_key_hash(saved->data.data, saved->data.len, theirs, NULL) && streq(ours, theirs);
+           !pki_key_hash(saved, strlen(saved), theirs, NULL) && streq(ours, theirs);
 }
 
-static bool was_own_ca(arena_t *arena, const topology_vars_t *vars,
-                       const Store__SnapshotFile *saved) {
+static bool was_own_ca(arena_t *arena, const topology_vars_t *vars, const char *saved) {
     Keys__Keyring *ring = NULL;
     if (keyring_read(arena, arena_printf(arena, "%s/pki", vars->data), &ring, NULL)) return false;
     for (size_t i = 0; ring && i < ring->n_keys; i++)
@@ -28,7 +27,10 @@ backup_origin_t backup_origin(arena_t *arena, const topology_vars_t *vars,
     if (own_id == saved_id || (!lineage_read(files_real(), store, &lineage, NULL) &&
                                lineage_replaces(&lineage, saved_id)))
         return BACKUP_ORIGIN_OWN;
-    const Store__SnapshotFile *saved_ca = backup_file(&content->machine, "pki/ca.crt");
+    const Store__SnapshotFile *file = backup_file(&content->machine, "pki/ca.crt");
+    const char *saved_ca = file && file->data.len
+                               ? arena_strndup(arena, (const char *)file->data.data, file->data.len)
+                               : content->ca;
     const char *ca_file = arena_printf(arena, "%s/pki/ca.crt", vars->data);
     text_t ca = {.arena = arena};
     // A garbled file says nothing about the cluster.

@@ -168,6 +168,7 @@ t m2 up -d > /dev/null
 check_text "the last master recovers" 'serves again, with m2 as its only master' "$(t m2 recover --yes)"
 CTL_HOST=m2
 check "it has all data" ctl get configmap later
+t m2 snapshot save "$WORK/recovered.snap" > /dev/null
 check "the worker follows" until_true 60 ctl exec steady -- true
 check "the old master is rebuilt" rebuild m1
 await 60 voters_are m2 2 || exit 1
@@ -288,3 +289,8 @@ await 60 voters_are spare 2 && await 60 ctl wait --for=condition=Ready node/m2 -
 check_text "with its --address and --node-ip" "^$NET.113 $NET.112\$" \
     "$(ctl get machine m2 -o 'jsonpath={.spec.address}') $(ctl get node m2 -o 'jsonpath={.status.addresses[0].address}')"
 check "and its --workload" prints_no_line control-plane ctl get node m2 -o 'jsonpath={.spec.taints}'
+
+# ---- a snapshot from after a recovery, on a master that knows only the backup from before it
+down m2
+check_text "it is known by its CA" 'serves again, with m1' "$(restore spare recovered.snap)"
+check_text "and the master keeps its new address" "^${IP_OF[spare]}\$" "$(ctl get machine m1 -o 'jsonpath={.spec.address}')"
