@@ -3,6 +3,8 @@
 #include "runtime/format/shell_word.h"
 #include <fcntl.h>
 #include <limits.h>
+#include <mntent.h>
+#include <stdio.h>
 #include <sys/stat.h>
 #include <sys/sysmacros.h>
 
@@ -41,13 +43,16 @@ const char *needed_disks_identity(arena_t *arena, const char *folder) {
                         (long long)st.stx_btime.tv_sec, st.stx_btime.tv_nsec);
 }
 
+static bool is_below(arena_t *arena, const char *path, const char *point) {
+    return path && has_prefix(arena_printf(arena, "%s/", path), arena_printf(arena, "%s/", point));
+}
+
 static bool is_missing(arena_t *arena, const needed_disk_t *disk) {
     needed_disk_view_t view = {.is_mounted = is_mount_point(arena, disk->point)};
     if (!needed_disk_is_missing(view)) return false; // a lookup below the mount might hang
     CLEANUP(free_charp) char *real = realpath(disk->folder, NULL);
     view.is_same = streq(needed_disks_identity(arena, disk->folder), disk->identity);
-    view.is_elsewhere = real && !has_prefix(arena_printf(arena, "%s/", real),
-                                            arena_printf(arena, "%s/", disk->point));
+    view.is_elsewhere = real && !is_below(arena, real, disk->point);
     return needed_disk_is_missing(view);
 }
 
@@ -58,6 +63,29 @@ static needed_disk_t disk_of(arena_t *arena, const char *folder) {
     return (needed_disk_t){.identity = needed_disks_identity(arena, folder),
                            .point = point,
                            .folder = folder};
+}
+
+err_t needed_disks_check_listed(const char *fstab, const char *folder, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    CLEANUP(free_charp) char *real = realpath(folder, NULL);
+    FILE *file = setmntent(fstab, "re");
+    if (!file) return ERR_OK;
+    char line[PLACE_MAX_BYTES];
+    struct mntent entry;
+    err_t err = ERR_OK;
+    while (!err && getmntent_r(file, &entry, line, sizeof line)) {
+        char *point = entry.mnt_dir;
+        while (has_suffix(point, "/")) point[strlen(point) - 1] = '\0';
+        if (*point && !hasmntopt(&entry, MNTOPT_NOAUTO) &&
+            (is_below(&arena, folder, point) || is_below(&arena, real, point)) &&
+            !is_mount_point(&arena, point))
+            err = why_set(why, ERR_NOT_FOUND,
+                          "%s belongs on a disk at %s, which is not mounted. Mount it, or take it "
+                          "out of %s",
+                          folder, point, fstab);
+    }
+    endmntent(file);
+    return err;
 }
 
 // ---- the record ---------------------------------------------------------------------------------

@@ -53,6 +53,9 @@ void needed_disks_keep(arena_t *arena, const char *folder, needed_disks_t record
 // mount it.
 err_t needed_disks_check(needed_disks_t disks, const char *suffix, bool may_give_up,
                          why_t *why) MUST_USE;
+// For a folder without a record. Returns ERR_NOT_FOUND, with the next steps, if the table `fstab`
+// mounts a disk on or above it at each boot, and that disk is missing.
+err_t needed_disks_check_listed(const char *fstab, const char *folder, why_t *why) MUST_USE;
 // Removes the lines of the missing disk at `point` from a record or a mark. ERR_NOT_FOUND: the file
 // has none.
 err_t needed_disks_give_up(const char *file, const char *point, why_t *why) MUST_USE;

@@ -4,6 +4,7 @@
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/detach/detached.h"
+#include "cli/troupe/record/data_record.h"
 #include "cli/troupe/setup/successor_start.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
@@ -92,7 +93,8 @@ static err_t recover(const store_ops_t *o, arena_t *arena, why_t *why) {
     const successor_t s = successor_load(arena, o, 0);
     last_start_t last;
     int lock = -1;
-    err_t err = last_start_load(arena, o->vars.data, &last, why);
+    err_t err = data_record_check_disks(&o->vars, why);
+    if (!err) err = last_start_load(arena, o->vars.data, &last, why);
     if (!err) err = check_machine(&s, &last, why);
     if (!err) err = confirm(&s, why);
     if (!err) err = successor_prepare(&s, &lock, why);

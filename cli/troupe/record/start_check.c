@@ -34,7 +34,11 @@ static needed_disks_t kept_disks(const record_files_t *r) {
 
 // Checks the disks of the folders whose names end with `suffix`.
 static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why) {
-    const err_t err = needed_disks_check(kept_disks(r), suffix, true, why);
+    err_t err = ERR_OK;
+    // The record itself may be on the missing disk.
+    if (!*suffix && fs_is_missing(r->path))
+        err = needed_disks_check_listed("/etc/fstab", r->vars->config, why);
+    if (!err) err = needed_disks_check(kept_disks(r), suffix, true, why);
     return err ? err : needed_disks_check(r->is.disks, suffix, true, why);
 }
 

@@ -63,6 +63,14 @@ down m1; rm -r "$WORK/m1/config"; ln -s "$WORK/unmounted/etc" "$WORK/m1/config"
 check_text "a link to a missing configuration founds nothing" 'config is a link that leads nowhere' \
     "$(troupe m1 up -d --data "$WORK/unmounted" --run-dir "$WORK/booted" --config-dir "$WORK/m1/config" 2>&1)"
 rm -rf "$WORK/m1/config" "$WORK/unmounted"
+mkdir "$WORK/m1/config"; echo "/dev/late $WORK/m1/config none bind,nofail" > "$WORK/fstab"
+with_fstab() { # VERB…
+    on m1 unshare -m sh -c 'mount --bind "$0" /etc/fstab && exec "$@"' "$WORK/fstab" \
+        "$BIN/troupe" "$@" --data "$WORK/unmounted" --run-dir "$WORK/booted" --config-dir "$WORK/m1/config" 2>&1
+}
+check_text "a recovery names a missing disk" 'config, which is not mounted' "$(with_fstab recover --yes)"
+check_text "nothing is founded if that disk has the configuration and the data" 'config, which is not mounted' "$(with_fstab up -d)"
+rm -rf "$WORK/m1/config" "$WORK/unmounted"
 check_text "init makes no new key for a master that has lost its configuration" 'has lost .*m1.cert_secret.*restore FILE --keys' "$(cluster m1 init 2>&1)"
 check_text "the backup has that, too" 'manifests.from-backup, and are not applied' "$(t m1 restore "$WORK/listed.backup" --keys)"
 check "it starts" t m1 up -d
