@@ -266,7 +266,7 @@ await 60 t m1 up -d
 
 # ---- a master gets the keys of another cluster
 down m3; mv "$WORK/m3/data/pki" "$WORK/m3.pki"
-check_text "a master with peers is not advised to make new keys" 'ca.crt is missing.*restore FILE --keys.$' "$(t m3 up -d)"
+check_text "a master with peers is not advised to make new keys" 'ca.crt is missing.*restore FILE --keys.. Or type [^.]* its line here. In a cluster made by hand, copy it from there$' "$(t m3 up -d)"
 host_add x 30; lab_kubelet x; cluster x init > /dev/null && t x rotate secrets > /dev/null; down x
 cp -a "$WORK/x/data/pki" "$WORK/m3/data"; cp "$DATA/pki/keyring" "$WORK/keyring"
 check_text "it does not start with foreign keys" 'ca.key is not the key that this master has used last' "$(t m3 up -d)"
