@@ -292,5 +292,8 @@ check "and its --workload" prints_no_line control-plane ctl get node m2 -o 'json
 
 # ---- a snapshot from after a recovery, on a master that knows only the backup from before it
 down m2
-check_text "it is known by its CA" 'serves again, with m1' "$(restore spare recovered.snap)"
+said=$(restore spare recovered.snap)
+check_text "it is known by its CA" 'serves again, with m1' "$said"
 check_text "and the master keeps its new address" "^${IP_OF[spare]}\$" "$(ctl get machine m1 -o 'jsonpath={.spec.address}')"
+# shellcheck disable=SC2046
+check "which the worker gets from the printed line" cluster w1 join $(join_line <<< "$said")
