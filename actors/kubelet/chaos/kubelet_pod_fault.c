@@ -265,7 +265,18 @@ void kubelet_on_clear_faults(actor_t *me, const message_t *msg, const void *body
         end_fault(fifo_of(me, clear->names[i]));
 }
 
-static void end_listed(actor_t *me, const char *fifo) { end_fault(fifo); }
+// An Experiment notices an early end by the list of faults.
+static void unlist(actor_t *me, Actor__FaultRule *rule) {
+    rule->for_ms = 1;
+    register_rule(me, rule);
+}
+
+static void end_listed(actor_t *me, const char *fifo) {
+    int64_t left_ms;
+    Actor__FaultRule *rule = read_rule(me, fifo, &left_ms);
+    if (rule) unlist(me, rule);
+    end_fault(fifo);
+}
 
 static err_t start_end_script(actor_t *me, stream_t *s, why_t *why) {
     CLEANUP(close_fdp) int null = open("/dev/null", O_WRONLY | O_CLOEXEC);
@@ -302,8 +313,7 @@ static void check_fault(actor_t *me, const char *path) {
     Actor__FaultRule *rule = read_rule(me, path, &left_ms);
     check_later(me);
     if (!rule || (code != ENXIO && code != ENOENT && left_ms > -OVERDUE_MS)) return;
-    rule->for_ms = 1; // the list drops it
-    register_rule(me, rule);
+    unlist(me, rule);
     if (code != ENOENT && end_without_helper(me, path, rule)) return end_fault(path);
     (void)unlink(path);
     (void)unlink(file_of(me, path, SANDBOX_FILE));

@@ -186,3 +186,16 @@ check_text "a kill that a webhook fails is no pass" 'Failed .*fault kill: pods/d
 check_text "a fault after the duration fails it" 'Failed .*fault late would never be made' "$(report late 'faults: [{name: late, action: kill, targets: [scheduler], at: 9s}]')"
 check_text "a name in place of an address is refused" 'put a name into' "$(create named 'steadyState: [{type: HTTP, address: "http://web/"}]')"
 check "the experiments have left no fault" has_no_faults
+
+# The container ignores SIGTERM, so it outlives the fault.
+ctl delete validatingwebhookconfiguration down > /dev/null
+ctl apply -f - > /dev/null <<< '{apiVersion: v1, kind: Pod, metadata: {name: slow}, spec: {nodeName: w1, terminationGracePeriodSeconds: 3600,
+ containers: [{name: c, image: busybox, command: [sleep, "9999"]}]}}'
+await 30 ctl wait pod/slow --for=condition=Ready
+ctl chaos pause pods/default/slow --for=1h > /dev/null
+await 20 shows 'pause .*pods/default/slow' ctl chaos list
+check_agreement
+troupe w1 node stop --data "$WORK/w1/data" --run-dir "$WORK/w1/run" > /dev/null 2>&1 & JOBS+=($!)
+check "a shutdown takes the faults that it ends off the list" until_true 10 has_no_faults
+check_text "while their pod still runs" Running "$(ctl get pod slow --no-headers)"
+ends_without_cluster "its worker shuts down"
