@@ -197,7 +197,9 @@ static err_t restore(volume_folders_t *all, const topology_vars_t *vars, const c
                namespace_, claim, done.replaced);
     else
         printf("The data wait for claim %s/%s of the class %s. If it is missing, create it and its "
-               "pod, which then runs on this node.\nIf the claim has a volume on another node, that one may have NEWER data. To give them up, delete the claim; they go to that node's trash.\n",
+               "pod, which then runs on this node.\nIf the claim has a volume on another node, "
+               "that one may have NEWER data. To give them up, delete the claim; they go to that "
+               "node's trash.\n",
                namespace_, claim,
                folder->record.is_sized ? "local-sized or replicated" : "local-path");
     if (!done.is_in_place)

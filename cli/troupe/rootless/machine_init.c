@@ -138,7 +138,8 @@ static bool reap_children(void) {
 
 // Starts Troupe again after a crash, as systemd does on a real machine. Returns on SIGTERM.
 static void supervise(const machine_init_t *init) {
-    const char *const up[] = {init->boot[0], "up", "-d", "--config-dir=" SITE_CONFIG, NULL};
+    static const char config[] = "--config-dir=" SITE_CONFIG;
+    const char *const up[] = {init->boot[0], "up", "-d", config, NULL};
     sigset_t signals;
     why_t why;
     sigemptyset(&signals);
