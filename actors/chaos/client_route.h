@@ -9,7 +9,7 @@
 
 typedef struct {
     const char *master;      // the machine that measures
-    const char *host, *path; // of the request
+    const char *host, *path; // the request goes to these
     const Core__Service *const *services;
     const Core__Node *const *nodes;
     const Core__Pod *const *pods;

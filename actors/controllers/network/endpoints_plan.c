@@ -1,8 +1,9 @@
 #include "actors/controllers/network/endpoints_plan.h"
-#include "actors/controllers/network/endpoints_abandoned.h"
-#include "actors/controllers/controller.h"
 #include "actors/controllers/common/metadata_merge.h"
 #include "actors/controllers/common/owned.h"
+#include "actors/controllers/controller.h"
+#include "actors/controllers/network/endpoints_abandoned.h"
+#include "runtime/api/helpers/service.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/canary.h"
@@ -17,7 +18,7 @@
 
 // The pods in which the service's ports have the same numbers.
 typedef struct {
-    const int32_t *numbers;        // for each port of the service; 0: these pods lack it
+    const int32_t *numbers;       // for each port of the service; 0: these pods lack it
     struct backend *first, *last; // by name
 } port_group_t;
 
@@ -26,7 +27,7 @@ typedef struct backend {
     const Core__Pod *pod;
     const char *ip;
     const port_group_t *group;
-    struct backend *next; // in its group
+    struct backend *next;                    // in its group
     bool is_ready, is_leaving, is_published; // published: ready as far as the service cares
     bool is_placed;                          // in a slice of the plan
     const char *served_zone;                 // by zone_hints.h; NULL: none
@@ -49,17 +50,13 @@ typedef struct {
 bool service_selects(const Core__Service *service, const ProtobufCMessage *pod) {
     const Core__ServiceSpec *spec = service->spec;
     if (!spec || !spec->n_selector || streq(or_empty(spec->type), "ExternalName")) return false;
-    for (size_t i = 0; i < spec->n_selector; i++) {
-        const char *value = object_label(pod, or_empty(spec->selector[i]->key));
-        if (!value || !streq(value, or_empty(spec->selector[i]->value))) return false;
-    }
-    return true;
+    return service_selector_matches(spec, pod);
 }
 
 // Finds the numbers of all named target ports with one pass over a pod's ports.
 typedef struct {
-    map_t by_name;    // -> one of `found` for each protocol
-    int32_t *found;   // in the present pod; 0: none
+    map_t by_name;     // -> one of `found` for each protocol
+    int32_t *found;    // in the present pod; 0: none
     int32_t **of_port; // for each port of the service: its number, or a place in `found`
     size_t ports_len;
 } target_ports_t;
@@ -104,8 +101,7 @@ static void find_named_in_pod(target_ports_t *t, const Core__PodSpec *spec) {
     if (!map_len(&t->by_name)) return;
     budget_spend(map_len(&t->by_name));
     memset(t->found, 0, PROTOCOLS * map_len(&t->by_name) * sizeof *t->found);
-    for (size_t i = 0; i < spec->n_containers; i++)
-        find_named_ports(t, spec->containers[i]);
+    for (size_t i = 0; i < spec->n_containers; i++) find_named_ports(t, spec->containers[i]);
     for (size_t i = 0; i < spec->n_initcontainers; i++)
         if (container_is_sidecar(spec->initcontainers[i]))
             find_named_ports(t, spec->initcontainers[i]);
@@ -563,7 +559,8 @@ static bool is_placeholder(const Discovery__EndpointSlice *slice) {
 
 // All backends whose ports come to the same: those that are in a slice stay there, the others fill
 // the room that is left, then new slices.
-static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const port_group_t *group) {
+static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len,
+                       const port_group_t *group) {
     size_t ports_len;
     Discovery__EndpointPort **ports = slice_ports(p, group, &ports_len);
     for (size_t i = 0; i < *len; i++) {
@@ -581,9 +578,8 @@ static void plan_group(planning_t *p, slice_plan_t *slices, size_t *len, const p
     size_t at = 0;
     for (backend_t *b = group->first; b; b = b->next) {
         if (b->is_placed) continue;
-        while (at < *len &&
-               (!slices[at].wanted || slices[at].wanted->ports != ports ||
-                slices[at].wanted->n_endpoints == SLICE_ENDPOINTS_MAX))
+        while (at < *len && (!slices[at].wanted || slices[at].wanted->ports != ports ||
+                             slices[at].wanted->n_endpoints == SLICE_ENDPOINTS_MAX))
             at++;
         if (at == *len)
             slices[(*len)++] = (slice_plan_t){NULL, slice_like(p, NULL, ports, ports_len), true};

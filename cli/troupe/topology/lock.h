@@ -18,7 +18,8 @@ err_t lock_take(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) MUST
 err_t lock_take_public(const char *path, int64_t wait_ms, int *ret_fd, why_t *why) MUST_USE;
 // Who holds it? ERR_NOT_FOUND: nobody (or no such file).
 err_t lock_holder(const char *path, pid_t *ret_pid, why_t *why) MUST_USE;
-bool lock_pid_lives(pid_t pid); // of a holder; false: only its children have the lock
+// Returns false if a holder has exited, so that only its children have the lock.
+bool lock_pid_lives(pid_t pid);
 // ERR_EXISTS, with the next step: Troupe runs on the data folder, but the run folder lacks its pid
 // file, so that `troupe down` would not find it.
 err_t lock_check_run_folder(const topology_vars_t *vars, why_t *why) MUST_USE;

@@ -1,4 +1,5 @@
 #include "runtime/client/chaos/pod_entrances.h"
+#include "runtime/api/helpers/service.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
@@ -20,12 +21,8 @@ static void add_entrance(arena_t *arena, entrance_list_t *all, const char *addre
 // ---- Services -----------------------------------------------------------------------------------
 
 static bool may_lead_to(const Core__Service *service, const Core__Pod *pod) {
-    const Core__ServiceSpec *spec = service->spec;
-    for (size_t i = 0; i < spec->n_selector; i++) {
-        const char *value = object_label(&pod->base, spec->selector[i]->key);
-        if (!value || !streq(value, or_empty(spec->selector[i]->value))) return false;
-    }
-    return streq(service->metadata->namespace_, pod->metadata->namespace_);
+    return service_selector_matches(service->spec, &pod->base) &&
+           streq(service->metadata->namespace_, pod->metadata->namespace_);
 }
 
 static bool may_lead_to_any(const Core__Service *service, const pod_entrances_view_t *view) {

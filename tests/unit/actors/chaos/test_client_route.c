@@ -18,8 +18,8 @@
 typedef struct {
     const char *service, *ip;
     uint16_t port;
-    const char *target;   // of a fault, or NULL. A node is unplugged
-    const char *pod_node; // of the Service's ready pod
+    const char *target;   // the fault's target, or NULL. A node is unplugged
+    const char *pod_node; // the node of the Service's ready pod
     const char *wanted;
     const char *pod_fields; // further ones, or NULL
     const char *ingress;    // or NULL
