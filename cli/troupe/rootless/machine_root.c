@@ -163,5 +163,8 @@ err_t machine_root_enter(const char *root, const char *shared, const site_access
 err_t machine_root_finish(why_t *why) {
     if (chdir("/") || umount2(OLD_ROOT, MNT_DETACH) || rmdir(OLD_ROOT))
         return why_errno(why, errno, "leave the computer's root");
+    // A start would wait for the computer's disks, which the machine does not have.
+    if (mount("/dev/null", "/etc/fstab", NULL, MS_BIND, NULL) && errno != ENOENT)
+        return why_errno(why, errno, "hide the computer's /etc/fstab");
     return ERR_OK;
 }

@@ -31,7 +31,8 @@ give_images pause busybox
 ln -s missing "$CACHE/images/lost.tar"
 check_text "an archive that cannot be used is named" 'images/lost.tar must be your own file' "$(user troupe dev --containers -- true 2>&1)"
 rm "$CACHE/images/lost.tar"
-check "these commands cure it" user troupe dev --containers --nodes=1 -- troupectl get node node-1
+echo "/dev/sdb1 /var ext4 defaults" > "$WORK/fstab"; on h1 mount --bind "$WORK/fstab" /etc/fstab
+check "these commands cure it, also if the computer has a disk at /var" user troupe dev --containers --nodes=1 -- troupectl get node node-1
 check_text "eleven machines are refused" '^troupe dev: ' "$(user troupe dev --containers --nodes=11 -- true 2>&1)"
 check_text "simulated nodes have no power" 'only machines of' "$(user troupe dev -- troupectl chaos power-off node/master-1 2>&1)"
 check_empty "nothing is left" leftovers
