@@ -217,6 +217,13 @@ void data_record_write_keys(const topology_t *t) {
     if (data_record_exists(&t->vars)) data_record_write(t);
 }
 
+void data_record_write_outer(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_files_t r = record_files_load(&arena, vars);
+    needed_disks_mark((const char *const[]){record_plain_path(&arena, vars->config), r.data, NULL},
+                      r.outer);
+}
+
 // Replaces the lines that begin with `word` by `lines`. A missing file stays missing.
 static err_t replace_lines(arena_t *arena, const char *path, const char *word, const char *lines,
                            why_t *why) {
@@ -308,7 +315,7 @@ err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *w
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
     if (record_kept_disks(&r, kept, why)) return ERR_IO;
-    const char *const paths[] = {r.path,
+    const char *const paths[] = {r.path, r.outer,
                                  arena_printf(&arena, "%s/" KUBELET_CLUSTER_FILE, vars->data),
                                  r.copy};
     bool keeps_copy = !data_record_check_stopped(vars, NULL);
@@ -325,7 +332,7 @@ err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *w
 err_t data_record_forget(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    const char *const paths[] = {r.copy, r.path, r.kept};
+    const char *const paths[] = {r.copy, r.path, r.kept, r.outer};
     for (size_t i = 0; i < LENGTH_OF(paths); i++)
         if (!fs_is_missing(paths[i]) && unlink(paths[i]))
             return why_errno(why, errno, "remove %s", paths[i]);
@@ -357,7 +364,7 @@ err_t data_record_forget_counts(const topology_vars_t *vars, why_t *why) {
 err_t data_record_give_up_disk(const topology_vars_t *vars, const char *point, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    const char *const paths[] = {r.path, r.copy, r.kept};
+    const char *const paths[] = {r.path, r.copy, r.kept, r.outer};
     bool has_disk = false;
     for (size_t i = 0; i < LENGTH_OF(paths); i++) {
         const err_t err = needed_disks_give_up(paths[i], point, why);

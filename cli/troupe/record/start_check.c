@@ -28,18 +28,29 @@ typedef struct {
 } start_check_t;
 
 // ---- the view -----------------------------------------------------------------------------------
-static needed_disks_t kept_disks(const record_files_t *r) {
-    return needed_disks_parse(r->arena, record_read_text(r->arena, r->kept));
+// The outer record may name an earlier data folder. That counts only if the configuration folder
+// has no record at all.
+static needed_disks_t recorded_disks(const record_files_t *r) {
+    const char *config = record_plain_path(r->arena, r->vars->config);
+    const needed_disks_t outer = needed_disks_parse(r->arena, record_read_text(r->arena, r->outer));
+    needed_disks_t disks = {0};
+    text_t lines = {.arena = r->arena};
+    needed_disks_keep(r->arena, config, outer, &disks);
+    const bool has_records =
+        fs_has_content(arena_printf(r->arena, "%s/" DATA_RECORD_FOLDER, config));
+    needed_disks_print(has_records ? disks : outer, &lines);
+    text_addf(&lines, "%s\n", record_read_text(r->arena, r->kept));
+    needed_disks_print(r->is.disks, &lines);
+    return needed_disks_parse(r->arena, text_str(&lines));
 }
 
 // Checks the disks of the folders whose names end with `suffix`.
 static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why) {
-    err_t err = ERR_OK;
-    // The record itself may be on the missing disk.
-    if (!*suffix && fs_is_missing(r->path))
-        err = needed_disks_check_listed("/etc/fstab", r->vars->config, why);
-    if (!err) err = needed_disks_check(kept_disks(r), suffix, true, why);
-    return err ? err : needed_disks_check(r->is.disks, suffix, true, why);
+    err_t err = needed_disks_check(recorded_disks(r), suffix, true, why);
+    if (err || *suffix || !fs_is_missing(r->path)) return err;
+    // A new installation has no record in /etc, and neither has a root that each boot makes anew.
+    err = needed_disks_check_listed("/etc/fstab", r->vars->config, why);
+    return err || r->exists ? err : needed_disks_check_listed("/etc/fstab", r->data, why);
 }
 
 // The record may be behind a link to a disk that is not mounted. Returns NULL if it is not.
@@ -264,8 +275,7 @@ err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) {
 
 const char *data_record_find_unmounted(arena_t *arena, const topology_vars_t *vars) {
     const record_files_t r = record_files_load(arena, vars);
-    const char *kept = needed_disks_find_missing(kept_disks(&r));
-    return kept ? kept : needed_disks_find_missing(r.is.disks);
+    return needed_disks_find_missing(recorded_disks(&r));
 }
 
 // The link counts also if the copy of the record is there: the configuration is behind it.

@@ -133,8 +133,10 @@ static void print_kubeconfig(const cluster_options_t *o, arena_t *arena) {
     fflush(stdout);
 }
 
+static bool is_in_unit(void) { return unit_logs_to_journal() || unit_has_started_self(); }
+
 static bool is_unit_start(const cluster_options_t *o) {
-    return !o->background && !o->status_fd && (unit_logs_to_journal() || unit_has_started_self());
+    return !o->background && !o->status_fd && is_in_unit();
 }
 
 // A board without a clock chip boots in 1970. In the foreground, as under systemd, the first start
@@ -152,8 +154,12 @@ static err_t await_clock(const cluster_options_t *o, arena_t *arena, why_t *why)
     return ERR_OK;
 }
 
+// A cluster that a person starts with a configuration folder of its own leaves nothing in /etc.
 static void record_start(const topology_t *t) {
+    CLEANUP(arena_done) arena_t arena = {0};
     data_record_write(t);
+    if (is_in_unit() || streq(t->vars.config, vars_config(&arena, &(topology_vars_t){0})))
+        data_record_write_outer(&t->vars);
     start_wait_forget(&t->vars);
 }
 
@@ -478,7 +484,9 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e && o->topology == o->builtin && !o->wants_builtin && closed_master_is_wanted(&o->vars))
         o->topology = BUILTIN_CLOSED_MASTER;
     const bool is_unit = is_unit_start(o);
-    if (!e && is_unit && unit_logs_to_journal()) log_copy_to(cluster_log(&arena, o));
+    // Some file systems refuse a mount point that has files.
+    if (!e && is_unit && !lacked_disk && unit_logs_to_journal())
+        log_copy_to(cluster_log(&arena, o));
     if (!e && is_unit) e = start_wait_check(&o->vars, why);
     if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = twin_mark_check(o->vars.data, why);

@@ -134,4 +134,22 @@ inside troupe down > /dev/null
 inside umount /var/lib/troupe/pki
 check "troupe reset" inside troupe reset --yes
 check_text "leaves neither" "^inactive disabled$" "$(inside systemctl is-active troupe) $(inside systemctl is-enabled troupe)"
+
+# ---- a late disk with the configuration and the data, which /etc/fstab does not list -----------------------------
+mount_both() { inside sh -ec 'mount --bind /both/etc /etc/troupe; mount --bind /both/data /var/lib/troupe'; }
+inside sh -ec 'mkdir /both; mount -t tmpfs both /both; mkdir /both/etc /both/data; cp /etc/troupe/kubelet.yaml /both/etc'
+mount_both
+check "a cluster on that disk" inside sh -ec 'troupe up -d; troupectl create configmap kept; troupe down; troupe reset --yes --keep-data'
+boot_unit 'umount /etc/troupe; rm -r /etc/troupe/*; cp -a /both/etc/. /etc/troupe'
+check "a start does not take an earlier copy of the configuration" until_true 30 waits_for '/etc/troupe was on a disk'
+boot_unit 'umount /var/lib/troupe; rm -r /etc/troupe/* /var/lib/troupe/*'
+check "it waits for both folders" until_true 30 waits_for '/etc/troupe was on a disk.*/var/lib/troupe was on a disk'
+check_text "init founds nothing meanwhile" 'is not mounted' "$(inside troupe init 2>&1)"
+inside troupe accept loss /etc/troupe > /dev/null
+check "the data are still needed after the loss of the configuration" until_true 30 waits_for ': /var/lib/troupe was on a disk'
+check_empty "nothing is written below the mount points" inside find /etc/troupe /var/lib/troupe -mindepth 1
+mount_both
+check "the cluster serves when the disk has come" until_true 30 ctl get configmap kept
+check "troupe reset" inside sh -ec 'troupe down; troupe reset --yes'
+check_empty "leaves no record in /etc" inside find /etc -maxdepth 1 -name 'troupe-*.disks'
 [ "$FAILURES" = 0 ] || inside journalctl -u troupe -n 40 --no-pager -o cat | sed 's/^/#   /'
