@@ -1,7 +1,6 @@
 #include "actors/chaos/client_route.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/api/helpers/service.h"
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/api/message/msg.h"
@@ -81,7 +80,7 @@ static bool is_translated(const Core__Service *service, ip_t ip) {
 }
 
 static bool is_endpoint(const Core__Service *service, const Core__Pod *pod) {
-    if (!service_selector_matches(service->spec, &pod->base)) return false;
+    if (!pod_matches_service(&pod->base, service->spec)) return false;
     const Core__PodCondition *ready = pod_condition(pod, "Ready");
     return streq(pod->metadata->namespace_, service->metadata->namespace_) &&
            (service->spec->publishnotreadyaddresses ||

@@ -3,7 +3,7 @@
 #include "actors/controllers/common/owned.h"
 #include "actors/controllers/controller.h"
 #include "actors/controllers/network/endpoints_abandoned.h"
-#include "runtime/api/helpers/service.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/canary.h"
@@ -50,7 +50,7 @@ typedef struct {
 bool service_selects(const Core__Service *service, const ProtobufCMessage *pod) {
     const Core__ServiceSpec *spec = service->spec;
     if (!spec || !spec->n_selector || streq(or_empty(spec->type), "ExternalName")) return false;
-    return service_selector_matches(spec, pod);
+    return pod_matches_service(pod, spec);
 }
 
 // Finds the numbers of all named target ports with one pass over a pod's ports.

@@ -1,7 +1,7 @@
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/fill.h"
-#include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/values/quantity.h"
 
 #define ANNOTATION_MIRROR "kubernetes.io/config.mirror"
@@ -95,4 +95,12 @@ bool pod_is_mirror(const ProtobufCMessage *obj) {
 
 bool container_is_sidecar(const Core__Container *init_container) {
     return streq(or_empty(init_container->restartpolicy), "Always");
+}
+
+bool pod_matches_service(const ProtobufCMessage *pod, const Core__ServiceSpec *spec) {
+    for (size_t i = 0; i < spec->n_selector; i++) {
+        const char *value = object_label(pod, or_empty(spec->selector[i]->key));
+        if (!value || !streq(value, or_empty(spec->selector[i]->value))) return false;
+    }
+    return true;
 }

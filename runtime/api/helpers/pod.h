@@ -10,7 +10,7 @@ const char *pod_qos_class(const Core__PodSpec *spec);
 const char *pod_containers_qos_class(const Core__PodSpec *spec);
 const Core__PodCondition *pod_condition(const Core__Pod *pod, const char *type); // NULL: none
 bool pod_has_started(const Core__Pod *pod); // it has had a sandbox, as its status says
-bool pod_has_ended(const Core__Pod *pod); // Succeeded or Failed: never runs again
+bool pod_has_ended(const Core__Pod *pod);   // Succeeded or Failed: never runs again
 // What the table shows of a pod: STATUS, READY and RESTARTS, as kubectl does.
 typedef struct {
     const char *status; // "Running", "Init:0/2", "CrashLoopBackOff", "Terminating"
@@ -25,9 +25,11 @@ bool node_is_ready(const Core__NodeStatus *status); // may be NULL
 // The node is Ready, and its kubelet has announced a clean stop. The next one removes the reason.
 #define NODE_REASON_RESTARTING "KubeletRestarting"
 bool node_is_restarting(const Core__NodeStatus *status);
-bool pod_is_mirror(const ProtobufCMessage *obj);    // stands for a file in a node's manifest folder
+bool pod_is_mirror(const ProtobufCMessage *obj); // stands for a file in a node's manifest folder
 // The uid in the labels of its containers. For a mirror pod that is the static pod's uid.
 const char *pod_uid_on_node(const ProtobufCMessage *obj);
+// Returns true if the pod has each label of the selector. An empty selector matches every pod.
+bool pod_matches_service(const ProtobufCMessage *pod, const Core__ServiceSpec *spec);
 // An init container that goes on beside the others (restartPolicy Always).
 bool container_is_sidecar(const Core__Container *init_container);
 

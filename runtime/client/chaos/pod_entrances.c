@@ -1,5 +1,5 @@
 #include "runtime/client/chaos/pod_entrances.h"
-#include "runtime/api/helpers/service.h"
+#include "runtime/api/helpers/pod.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
@@ -21,7 +21,7 @@ static void add_entrance(arena_t *arena, entrance_list_t *all, const char *addre
 // ---- Services -----------------------------------------------------------------------------------
 
 static bool may_lead_to(const Core__Service *service, const Core__Pod *pod) {
-    return service_selector_matches(service->spec, &pod->base) &&
+    return pod_matches_service(&pod->base, service->spec) &&
            streq(service->metadata->namespace_, pod->metadata->namespace_);
 }
 
