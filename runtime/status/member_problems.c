@@ -20,7 +20,10 @@ static void find_in_member(const cluster_status_t *s, const Store__PeerStatus *p
         return;
     }
     problem_values_t missing = {.name = p->member};
-    if (!has_machine(s, p->member)) // the cluster was made by hand
+    if (s->api_problem) // as on a witness: it is not known how the cluster was made
+        missing.next_step = "Start it there with `sudo troupe up -d`. If it is lost or damaged, "
+                            "type `sudo troupe status` on a master whose API serves.";
+    else if (!has_machine(s, p->member)) // the cluster was made by hand
         missing.next_step = arena_printf(
             out->arena,
             "Start it there with `sudo troupe up -d`; after a restore or a recovery, type `sudo "

@@ -307,6 +307,16 @@ Test(cluster_status, a_master_that_is_missing_since_a_restore_needs_a_rebuild)
     ASSERT_NO_LEAKS();
 }
 
+Test(cluster_status, a_witness_does_not_take_its_cluster_for_one_made_by_hand)
+{
+    status_scene_t s;
+    scene_open(&s);
+    s.peers[2].last_heard_ms = -1;
+    s.status.api_problem = "this is a witness";
+    expect_advice(&s, "type `sudo troupe status` on a master whose API serves");
+    ASSERT_NO_LEAKS();
+}
+
 Test(cluster_status, a_change_of_members_that_waits_is_named)
 {
     status_scene_t s;
