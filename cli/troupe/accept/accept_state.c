@@ -47,7 +47,7 @@ static err_t report(err_t err, const char *result) {
 
 err_t accept_data(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
     const start_cause_t cause = data_record_find_cause(vars);
-    if (cause == START_CAUSE_OUTDATED_COPY)
+    if (cause != START_CAUSE_STORE_OF_OTHER && data_record_check_counts(vars, NULL))
         return report(data_record_forget_counts(vars, why),
                       "The next start uses this copy, without the later changes.");
     if (cause != START_CAUSE_STORE_OF_OTHER) return ERR_NOT_FOUND;

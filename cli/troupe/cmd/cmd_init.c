@@ -1,6 +1,7 @@
 // init - makes this machine the first master of a cluster. Data of a single-machine cluster stay.
 #include "cli/troupe/admin/api_address_ops.h"
 #include "cli/troupe/admin/closed_master.h"
+#include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/admin/token_ops.h"
 #include "cli/troupe/check/config_check.h"
@@ -12,6 +13,7 @@
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/topology/last_start.h"
+#include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -59,12 +61,23 @@ static err_t check_key(const topology_vars_t *vars, why_t *why) {
         key, vars->node, vars->config);
 }
 
+// This command writes only its own file, so the master would never reach a leader.
+static err_t check_members(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const size_t voters = store_count_voters(&(store_ops_t){.vars = *vars}, &arena);
+    topology_t topology;
+    if (voters <= 1 || topology_load(&arena, "@cluster-master", vars, &topology, NULL))
+        return ERR_OK;
+    return topology_check_members(&topology, voters, why);
+}
+
 static err_t check_machine(const init_args_t *a, why_t *why) {
     err_t err = machine_setup_check(&a->vars, why);
     if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
     if (!err) err = data_record_check_disks(&a->vars, why);
     if (!err) err = data_record_check_stopped(&a->vars, why);
     if (!err) err = data_record_check_node(&a->vars, why);
+    if (!err) err = check_members(&a->vars, why);
     if (!err) err = check_key(&a->vars, why);
     CLEANUP(free_charp) char *join = str_printf("%s/pki/ca.crt", a->vars.data);
     if (!err && (machine_setup_is_done(&a->vars) || data_record_is_of_worker(&a->vars)) &&

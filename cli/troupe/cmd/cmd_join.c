@@ -112,7 +112,9 @@ static err_t check_machine(const join_args_t *a, const char *master, why_t *why)
                                      [MACHINE_WORKER] = NEEDED_BY_WORKER};
     err_t err = machine_setup_check(&a->vars, why);
     if (!err) err = data_choice_check(&a->vars, service_runs(&a->vars), why);
-    if (!err && !a->replaced) err = data_record_check_disks(&a->vars, why);
+    if (!err)
+        err = a->replaced ? data_record_check_places(&a->vars, why)
+                          : data_record_check_disks(&a->vars, why);
     if (!err && !a->replaced && !service_runs(&a->vars))
         err = data_record_check_stopped(&a->vars, why);
     if (!err && a->replaced) err = replacement_check_name(&a->vars, why);

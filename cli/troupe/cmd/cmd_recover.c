@@ -94,6 +94,7 @@ static err_t recover(const store_ops_t *o, arena_t *arena, why_t *why) {
     last_start_t last;
     int lock = -1;
     err_t err = data_record_check_disks(&o->vars, why);
+    if (!err) err = data_record_check_counts(&o->vars, why);
     if (!err) err = last_start_load(arena, o->vars.data, &last, why);
     if (!err) err = check_machine(&s, &last, why);
     if (!err) err = confirm(&s, why);

@@ -590,7 +590,8 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;
     if (flags.only_keys) return store_result(job.ops, restore_keys(&job, why), why);
-    if (data_place_check(&flags.ops.vars, why)) return ERR_CONFLICT;
+    if (data_place_check(&flags.ops.vars, why) || data_record_check_counts(&flags.ops.vars, why))
+        return ERR_CONFLICT;
     job.successor = successor_load(&arena, job.ops, job.content.header.made_ms);
     job.successor.choice = choice_options(&arena, &flags);
     struct stat file;

@@ -22,6 +22,10 @@ err_t data_record_check_files(const topology_t *t, why_t *why) MUST_USE;
 err_t data_record_check_settings(const topology_t *t, why_t *why) MUST_USE;
 // Checks only that the disks are mounted (needed_disks.h).
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Checks only what a start without a record needs: the disks of /etc/fstab, and the links' targets.
+err_t data_record_check_places(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Checks only that no folder is an outdated copy (run_count.h).
+err_t data_record_check_counts(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Returns true if a start fails for something that may still come by itself.
 bool data_record_start_waits(const topology_vars_t *vars);
 // Returns a folder whose disk is not mounted, or NULL.
@@ -30,7 +34,7 @@ const char *data_record_find_unmounted(arena_t *arena, const topology_vars_t *va
 err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Checks the data folder and its stores, for a machine on which Troupe does not run.
 err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Returns why that fails, or that the folder is an outdated copy.
+// Returns why that fails.
 start_cause_t data_record_find_cause(const topology_vars_t *vars);
 bool data_record_exists(const topology_vars_t *vars);       // also a damaged one
 bool data_record_is_in_config(const topology_vars_t *vars); // false: that folder may have been lost

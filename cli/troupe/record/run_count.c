@@ -4,6 +4,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/path_probe.h"
+#include "store/folder_link.h"
 #include <sys/stat.h>
 
 #define COUNT_FILE "last-run"
@@ -11,22 +12,37 @@
 enum { DECIMAL = 10 };
 
 typedef struct {
-    const char *name, *below_data, *file;
+    const char *name, *below_data;
+    const char *file; // NULL: it counts only as a link, and has the file beside its target
 } counted_folder_t;
 
 static const counted_folder_t folders[RUN_COUNT_FOLDERS] = {
     {.name = "data", .below_data = "", .file = COUNT_FILE},
     {.name = "volumes", .below_data = "/" VOLUMES_FOLDER, .file = VOLUME_RECORDS "/." COUNT_FILE},
+    {.name = "store", .below_data = "/store"},
 };
 
+static const char *parent_of(arena_t *arena, const char *path) {
+    return arena_strndup(arena, path, (size_t)(strrchr(path, '/') - path));
+}
+
+// Returns NULL for a folder that is not counted.
 static const char *file_of(arena_t *arena, const char *data, const counted_folder_t *f) {
-    return arena_printf(arena, "%s%s/%s", data, f->below_data, f->file);
+    const char *folder = arena_printf(arena, "%s%s", data, f->below_data);
+    if (f->file) return arena_printf(arena, "%s/%s", folder, f->file);
+    const char *target = folder_link_follow(arena, folder);
+    if (streq(target, folder)) return NULL;
+    return arena_printf(arena, "%s/.%s." COUNT_FILE, parent_of(arena, target),
+                        strrchr(target, '/') + 1);
 }
 
 static run_count_t read_folder(arena_t *arena, const char *data, const counted_folder_t *f) {
-    const char *folder = arena_printf(arena, "%s%s", data, f->below_data);
+    const char *file = file_of(arena, data, f);
+    if (!file) return (run_count_t){.identity = ""};
+    const char *folder =
+        f->file ? arena_printf(arena, "%s%s", data, f->below_data) : parent_of(arena, file);
     if (*f->below_data && path_probe(folder, NULL)) return (run_count_t){.identity = ""};
-    return (run_count_t){.count = fs_number_after(file_of(arena, data, f), ""),
+    return (run_count_t){.count = fs_number_after(file, ""),
                          .identity = needed_disks_identity(arena, folder)};
 }
 
@@ -66,13 +82,12 @@ run_counts_t run_counts_raise(arena_t *arena, const char *data, const run_counts
         is.count += is.count < INT64_MAX;
         if (is.count < now_ms) is.count = now_ms;
         if (!was.identity || streq(was.identity, NOT_MADE)) was.identity = "";
-        if (event == RUN_COUNT_START && !*was.identity && !*is.identity)
+        const char *file = file_of(arena, data, &folders[i]);
+        if (file && event == RUN_COUNT_START && !*was.identity && !*is.identity)
             was = (run_count_t){.count = is.count, .identity = NOT_MADE};
         const char *text = arena_printf(arena, "%lld\n", (long long)is.count);
         bool is_due = *is.identity && (event == RUN_COUNT_START || !is_replaced(was, is));
-        const char *file = file_of(arena, data, &folders[i]);
-        if (is_due)
-            (void)mkdir(arena_strndup(arena, file, (size_t)(strrchr(file, '/') - file)), 0700);
+        if (is_due) (void)mkdir(parent_of(arena, file), 0700);
         next.of[i] = is_due && !fs_replace(file, text, strlen(text), 0644, NULL) ? is : was;
     }
     return next;

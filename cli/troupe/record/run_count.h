@@ -8,6 +8,7 @@
 //
 // The identity and the first word are those of needed_disks.h.
 // A folder that is missing at the start has a line until the stop, since it may be made meanwhile.
+// A store behind a link has its count beside the target, since a restore renames that.
 // A folder that goes back in place, as by a snapshot, keeps its identity and is accepted.
 #pragma once
 #include "runtime/io/needed_disks.h"
@@ -21,9 +22,9 @@ typedef struct {
     const char *identity; // NULL or "": unknown
 } run_count_t;
 
-enum { RUN_COUNT_FOLDERS = 2 };
+enum { RUN_COUNT_FOLDERS = 3 };
 typedef struct {
-    run_count_t of[RUN_COUNT_FOLDERS]; // the data folder, and that of the volumes
+    run_count_t of[RUN_COUNT_FOLDERS]; // the data folder, the volumes and the store
 } run_counts_t;
 
 // Takes a count that is still unknown from this line. Returns false if it is another kind of line.

@@ -44,13 +44,44 @@ static needed_disks_t recorded_disks(const record_files_t *r) {
     return needed_disks_parse(r->arena, text_str(&lines));
 }
 
+static err_t check_listed(arena_t *arena, const char *folder, why_t *why) {
+    const err_t err = needed_disks_check_listed("/etc/fstab", folder, why);
+    return err ? err
+               : needed_disks_check_listed("/etc/fstab", folder_link_follow(arena, folder), why);
+}
+
+// Troupe does not make the target of a link: it might lie below the mount point of a late disk.
+static err_t check_link(arena_t *arena, const char *folder, why_t *why) {
+    const char *target = folder_link_follow(arena, folder);
+    if (streq(target, folder) || !fs_is_missing(target)) return ERR_OK;
+    return why_set(why, ERR_NOT_FOUND,
+                   "%s is a link to a missing folder. Is its disk mounted? If that folder is lost "
+                   "or new: sudo mkdir -p %s",
+                   folder, shell_word(arena, target));
+}
+
 // Checks the disks of the folders whose names end with `suffix`.
 static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why) {
     err_t err = needed_disks_check(recorded_disks(r), suffix, true, why);
-    if (err || *suffix || !fs_is_missing(r->path)) return err;
+    if (err || *suffix) return err;
     // A new installation has no record in /etc, and neither has a root that each boot makes anew.
-    err = needed_disks_check_listed("/etc/fstab", r->vars->config, why);
-    return err || r->exists ? err : needed_disks_check_listed("/etc/fstab", r->data, why);
+    if (fs_is_missing(r->path)) err = check_listed(r->arena, r->vars->config, why);
+    // A missing folder may have been moved to a new disk since the last start.
+    if (!err && fs_is_missing(r->copy)) err = check_listed(r->arena, r->data, why);
+    for (size_t i = 0; !err && i < r->is.stores_len; i++)
+        if (!offline_has_log(r->is.stores[i].dir))
+            err = check_listed(r->arena, r->is.stores[i].dir, why);
+    return err ? err : check_link(r->arena, r->data, why);
+}
+
+// systemd makes the source of a bind mount if its disk is late, and mounts that empty folder.
+static bool has_other_config(const record_files_t *r) {
+    const char *config = record_plain_path(r->arena, r->vars->config);
+    const char *identity = needed_disks_identity(r->arena, config);
+    needed_disks_t was = {0};
+    needed_disks_keep(r->arena, config, recorded_disks(r), &was);
+    return was.len && !streq(was.at->point, "/etc") && *identity &&
+           !streq(identity, was.at->identity) && !fs_has_content(config);
 }
 
 // The record may be behind a link to a disk that is not mounted. Returns NULL if it is not.
@@ -111,6 +142,9 @@ static start_check_t look(arena_t *arena, const topology_vars_t *vars, const top
     c.view.stores_len = c.stores.len;
     c.view.has_data = !access(r->copy, F_OK) || !access(last_start_file(arena, r->data), F_OK);
     c.view.names_others = t && t->machines && store_damage_count_machines(vars->config) > 1;
+    const char *pki = t ? record_pki_of(arena, t) : NULL;
+    c.view.lacks_ca = pki && fs_is_missing(arena_printf(arena, "%s/ca.crt", pki));
+    c.view.has_other_config = t && has_other_config(r);
     if (!t || !r->exists) return c;
     c.former_store = find_former_store(r, c.stores);
     c.view.has_former_store = c.former_store;
@@ -177,6 +211,13 @@ static err_t decide(const start_check_t *c, why_t *why) {
                        "%s is a link that leads nowhere. Is its disk mounted? To go on without "
                        "that configuration, remove your link",
                        or_empty(find_broken_link(r)));
+    case START_CAUSE_OTHER_CONFIG:
+        return why_set(why, ERR_CONFLICT,
+                       "%s is empty, and is another folder than at the last start. Mount the right "
+                       "disk, and repeat its bind mounts. If it is lost: `troupe restore FILE`, or "
+                       "this machine's line of `troupe join --replace`. To found a new cluster "
+                       "instead: `troupe reset`",
+                       r->vars->config);
     case START_CAUSE_STORE_OF_OTHER:
         return why_set(why, ERR_CONFLICT,
                        "%s has the data of another cluster than at the last start. Is the right "
@@ -250,8 +291,7 @@ err_t data_record_check_stopped(const topology_vars_t *vars, why_t *why) {
 
 start_cause_t data_record_find_cause(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
-    start_check_t c = look(&arena, vars, NULL);
-    c.view.is_outdated_copy = run_counts_check(vars->data, &c.record.is.counts, NULL);
+    const start_check_t c = look(&arena, vars, NULL);
     return start_plan(&c.view).cause;
 }
 
@@ -265,6 +305,23 @@ err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
     return check_disks(&r, "", why);
+}
+
+err_t data_record_check_places(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *config = record_plain_path(&arena, vars->config);
+    const char *data = record_plain_path(&arena, vars->data);
+    err_t err = check_listed(&arena, config, why);
+    if (!err) err = check_listed(&arena, data, why);
+    if (!err) err = check_listed(&arena, arena_printf(&arena, "%s/store", data), why);
+    if (!err) err = check_link(&arena, config, why);
+    return err ? err : check_link(&arena, data, why);
+}
+
+err_t data_record_check_counts(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_files_t r = record_files_load(&arena, vars);
+    return run_counts_check(vars->data, &r.is.counts, why);
 }
 
 err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) {

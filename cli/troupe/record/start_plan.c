@@ -36,11 +36,20 @@ static start_plan_t check_founding(const start_view_t *view) {
                                       : (start_plan_t){.verdict = START_GOES};
 }
 
+// A master that joins has the cluster's CA before its first start.
+static start_plan_t check_unrecorded(const start_view_t *view) {
+    const start_store_t *s = view->stores_len ? view->stores : NULL;
+    if (view->has_broken_link) return waits(START_CAUSE_LINK);
+    if (view->has_other_config && !(s && s->has_log)) return refuses(START_CAUSE_OTHER_CONFIG, 0);
+    if (s && s->joins && !s->has_log && view->names_others && view->lacks_ca)
+        return refuses(START_CAUSE_OTHER_MASTERS, 0);
+    return check_founding(view);
+}
+
 start_plan_t start_plan(const start_view_t *view) {
     if (view->is_unfinished) return refuses(START_CAUSE_UNFINISHED, 0);
     if (view->lacks_disk) return waits(START_CAUSE_DISK);
-    if (!view->is_recorded)
-        return view->has_broken_link ? waits(START_CAUSE_LINK) : check_founding(view);
+    if (!view->is_recorded) return check_unrecorded(view);
     bool has_data = view->has_data, founds = view->stores_len;
     for (size_t i = 0; i < view->stores_len; i++) {
         const start_store_t *s = &view->stores[i];

@@ -154,11 +154,13 @@ static err_t await_clock(const cluster_options_t *o, arena_t *arena, why_t *why)
     return ERR_OK;
 }
 
-// A cluster that a person starts with a configuration folder of its own leaves nothing in /etc.
+// A cluster that a person starts with folders of its own leaves nothing in /etc.
 static void record_start(const topology_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     data_record_write(t);
-    if (is_in_unit() || streq(t->vars.config, vars_config(&arena, &(topology_vars_t){0})))
+    const topology_vars_t usual = {0};
+    if (is_in_unit() || streq(t->vars.config, vars_config(&arena, &usual)) ||
+        streq(t->vars.data, vars_data(&arena, &usual)))
         data_record_write_outer(&t->vars);
     start_wait_forget(&t->vars);
 }
@@ -373,14 +375,16 @@ static err_t keep_config_folder(cluster_options_t *o, arena_t *arena, why_t *why
     if (o->vars.config || last_start_load(arena, vars_data(arena, &o->vars), &last, NULL) ||
         is_empty(last.vars.config) || streq(last.vars.config, vars_config(arena, &o->vars)))
         return ERR_OK;
+    o->vars.config = last.vars.config;
+    const topology_vars_t folders = {.data = vars_data(arena, &o->vars), .config = o->vars.config};
+    if (data_record_check_disks(&folders, why)) return ERR_NOT_FOUND;
     if (!fs_has_content(last.vars.config) && data_record_exists(&last.vars))
         return why_set(
             why, ERR_NOT_FOUND,
             "%s had the configuration at the last start, and is missing or empty. Put it "
             "back, or name the folder to use, as in `--config-dir %s`. A master also gets it "
             "from a backup of its own: `sudo troupe restore FILE --keys`",
-            last.vars.config, vars_config(arena, &o->vars));
-    o->vars.config = last.vars.config;
+            last.vars.config, vars_config(arena, &(topology_vars_t){0}));
     if (!o->status_fd) printf("using --config-dir %s, as at the last start\n", o->vars.config);
     return ERR_OK;
 }

@@ -1,0 +1,103 @@
+#!/usr/bin/env bash
+# The usual folders are moved, replaced by empty ones, or on disks that come late. No start may found a cluster, use
+# outdated data or give up, and each refusal must have advice that works. A bind mount stands for a disk.
+# shellcheck source=tests/e2e/lab.sh
+. "$(dirname "$0")/../lab.sh"
+# shellcheck source=tests/e2e/boot.sh
+. "$(dirname "$0")/../boot.sh"
+lab_new
+[ -x "$SYSTEMD" ] || { skip "$0" "no systemd here"; exit 0; }
+DATA=/var/lib/troupe
+
+install_machine() { # HOST LAST-BYTE
+    local root=$WORK/$1/system unit
+    host_add "$1" "$2"
+    mkdir -p "$root"/{usr,var/lib,disks,mnt/disk,srv}
+    cp -a /bin /sbin /lib* /etc "$root"
+    rm -rf "$root"/etc/systemd/system/* "$root"/etc/troupe*; : > "$root/etc/fstab"
+    cp --remove-destination "$WORK/resolv.conf" "$root/etc"
+    cp "$here/configs/troupe.service" "$root/etc/systemd/system"
+    for unit in getty.target dbus.service systemd-logind.service; do ln -s /dev/null "$root/etc/systemd/system/$unit"; done
+    BOOTED=$1 boot "mount --bind $root .; cd $WORK/$1/root
+mount --rbind /usr usr; mount -t tmpfs local usr/local; mkdir usr/local/bin; mount --bind -o ro '$BIN' usr/local/bin"
+}
+typed() { inside timeout "$(limit_s 60)" sh -ec "$1" 2>&1 < /dev/null; } # COMMANDS
+given() { local out; out=$(typed "$1") || { not_ok "$1"; sed 's/^/#   /' <<< "$out"; }; } # COMMANDS
+says() { check_text "$1" "$2" "$(typed "$3")"; }                                          # WHAT REGEX COMMANDS
+switch_off() { given "troupe down; troupe reset --yes --keep-data"; }
+found() { given "systemctl enable --now troupe; troupectl create configmap mine; troupe backup /srv/backup"; }
+list_disk() { given "echo '/dev/disk/by-label/late $1 ext4 nofail 0 0' > /etc/fstab"; } # POINT
+has_own_cluster() { ctl get configmap mine; }
+is_waiting() { grep "waits, and is repeated: .*not mounted" <<< "$(typed "troupe status")"; }
+waits_and_returns() { # WHAT COMMANDS-THAT-MOUNT
+    given "systemctl reset-failed; systemctl start --no-block troupe"
+    check "$1: the unit waits" until_true 10 is_waiting
+    given "$2"
+    check "... and then serves the same cluster" until_true 20 has_own_cluster
+}
+start_over() {
+    switch_off
+    given "systemctl disable troupe; systemctl reset-failed; : > /etc/fstab; cd \$(mktemp -d /var/lib/old-XXXXXX)
+        umount -q /etc/troupe || true; umount -q $DATA || true; umount -q /mnt/disk || true
+        mkdir etc; mv /etc/troupe* etc || true; mv $DATA /disks /mnt /srv .; mkdir -p /disks /mnt/disk /srv"
+}
+install_machine m1 11
+
+# systemd makes the missing source of a bind mount, so a late disk gives empty folders.
+given "mkdir -p /etc/troupe $DATA /disks/etc /disks/data; mount --bind /disks/etc /etc/troupe; mount --bind /disks/data $DATA"
+found; switch_off
+given "mkdir /mnt/disk/etc /mnt/disk/data; mount --bind /mnt/disk/etc /etc/troupe; mount --bind /mnt/disk/data $DATA"
+says "empty folders in the place of both found nothing" "/etc/troupe is empty.*troupe reset" "troupe up -d"
+given "troupe down; troupe reset --yes"
+check "... until a reset" typed "troupe up -d"
+switch_off; given "umount /etc/troupe $DATA; cp -a /disks/data /disks/old; troupe up -d; troupe down; troupe reset --yes --keep-data"
+
+given "mount --bind /disks/old $DATA"
+says "a restore refuses an outdated copy" "^troupe restore: $DATA is an outdated copy" "troupe restore /srv/backup --yes"
+says "... and so does a recovery" "^troupe recover: $DATA is an outdated copy" "troupe recover --yes"
+check "... and their advice works" typed "troupe accept data; troupe restore /srv/backup --yes"
+switch_off; given "umount $DATA"; start_over
+
+given "mkdir $DATA /disks/data /srv/config; mount --bind /disks/data $DATA
+    troupe up -d --config-dir /srv/config; troupectl create configmap mine; systemctl enable troupe"
+switch_off; given "umount $DATA"
+waits_and_returns "a late data folder that names the configuration" "mount --bind /disks/data $DATA"
+start_over
+
+found; switch_off
+given "mount --bind /disks /mnt/disk; cp -a /etc/troupe /mnt/disk/config; troupe up -d --config-dir /mnt/disk/config"
+switch_off; given "umount /mnt/disk"
+waits_and_returns "a late configuration in another place" "mount --bind /disks /mnt/disk"
+start_over
+
+found; switch_off
+given "mv $DATA /disks/data; ln -s /mnt/disk/data $DATA"; list_disk /mnt/disk
+waits_and_returns "a data folder that has just moved to a late disk" "mount --bind /disks /mnt/disk"
+switch_off; given "mv /disks/data /disks/lost"
+says "a restore names a link to a lost data folder" "mkdir -p /mnt/disk/data" "troupe restore /srv/backup --yes"
+check "... and its advice works" typed "mkdir -p /mnt/disk/data; troupe restore /srv/backup --yes"
+start_over
+
+found; switch_off
+given "mv $DATA/store /disks/store; ln -s /mnt/disk/store $DATA/store"; list_disk /mnt/disk
+waits_and_returns "a store that has just moved to a late disk" "mount --bind /disks /mnt/disk"
+switch_off; given "umount /mnt/disk; : > /etc/fstab; troupe accept loss /mnt/disk; troupe restore /srv/backup --yes"
+switch_off; given "mount --bind /disks /mnt/disk"
+says "a store on a disk that was given up is refused" "$DATA/store is an outdated copy" "troupe up -d"
+check "... until it is accepted" typed "troupe down; troupe accept data; troupe up -d"
+start_over
+
+install_machine m2 12
+line=$(typed "troupe init" | join_line)
+BOOTED=m2
+list_disk $DATA
+says "a replacement asks for a disk of fstab first" "not mounted" "troupe join $line --master --replace m2"
+given ": > /etc/fstab; troupe join $line --master"
+check "m2 votes" ctl wait --for=condition=StoreMember machine/m2 --timeout="$(limit_s 30)s"
+switch_off; given "mv $DATA /etc/troupe/data-folders /srv"
+says "a joined master without data and record makes no CA" "--replace m2" "troupe up -d; test ! -e $DATA/pki"
+BOOTED=m1
+given "troupe down; mv /etc/troupe/machines /srv"
+says "init refuses one of two masters without its folder of machines" "--replace m1" "troupe init"
+given "troupe down; mv /etc/troupe /srv/config"
+says "... or without its configuration" "--replace m1" "troupe init"
