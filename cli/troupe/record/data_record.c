@@ -2,7 +2,7 @@
 #include "cli/troupe/record/data_record.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/plan/pod_config.h"
-#include "cli/troupe/record/record_files.h"
+#include "cli/troupe/record/outer_record.h"
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/fs.h"
@@ -220,8 +220,7 @@ void data_record_write_keys(const topology_t *t) {
 void data_record_write_outer(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    needed_disks_mark((const char *const[]){record_plain_path(&arena, vars->config), r.data, NULL},
-                      r.outer);
+    outer_record_write(&r);
 }
 
 // Replaces the lines that begin with `word` by `lines`. A missing file stays missing.
@@ -314,8 +313,8 @@ static err_t record_kept_disks(const record_files_t *r, data_kept_t kept, why_t 
 err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    if (record_kept_disks(&r, kept, why)) return ERR_IO;
-    const char *const paths[] = {r.path, r.outer,
+    if (record_kept_disks(&r, kept, why) || outer_record_remove(&r, why)) return ERR_IO;
+    const char *const paths[] = {r.path,
                                  arena_printf(&arena, "%s/" KUBELET_CLUSTER_FILE, vars->data),
                                  r.copy};
     bool keeps_copy = !data_record_check_stopped(vars, NULL);
@@ -332,11 +331,11 @@ err_t data_record_remove(const topology_vars_t *vars, data_kept_t kept, why_t *w
 err_t data_record_forget(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    const char *const paths[] = {r.copy, r.path, r.kept, r.outer};
+    const char *const paths[] = {r.copy, r.path, r.kept};
     for (size_t i = 0; i < LENGTH_OF(paths); i++)
         if (!fs_is_missing(paths[i]) && unlink(paths[i]))
             return why_errno(why, errno, "remove %s", paths[i]);
-    return ERR_OK;
+    return outer_record_remove(&r, why);
 }
 
 err_t data_record_adopt_store(const topology_vars_t *vars, why_t *why) {
@@ -364,8 +363,10 @@ err_t data_record_forget_counts(const topology_vars_t *vars, why_t *why) {
 err_t data_record_give_up_disk(const topology_vars_t *vars, const char *point, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    const char *const paths[] = {r.path, r.copy, r.kept, r.outer};
-    bool has_disk = false;
+    const char *const paths[] = {r.path, r.copy, r.kept};
+    const err_t outer_err = outer_record_give_up(&r, point, why);
+    if (outer_err && outer_err != ERR_NOT_FOUND) return outer_err;
+    bool has_disk = !outer_err;
     for (size_t i = 0; i < LENGTH_OF(paths); i++) {
         const err_t err = needed_disks_give_up(paths[i], point, why);
         if (err && err != ERR_NOT_FOUND) return err;
@@ -382,5 +383,6 @@ err_t data_record_give_up(const topology_vars_t *vars, why_t *why) {
                             !fs_is_missing(r.path)};
     for (size_t i = 0; i < LENGTH_OF(paths); i++)
         if (are_own[i] && unlink(paths[i])) return why_errno(why, errno, "remove %s", paths[i]);
-    return are_own[0] || are_own[1] ? ERR_OK : ERR_NOT_FOUND;
+    if (!are_own[0] && !are_own[1]) return ERR_NOT_FOUND;
+    return outer_record_remove(&r, why);
 }

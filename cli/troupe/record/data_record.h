@@ -2,7 +2,7 @@
 //
 // A disk that did not mount looks like a new machine. So the record is in the configuration folder,
 // as CONFIG/data-folders/NAME-HASH. Its copy DATA/in-use serves users who cannot write there.
-// Both folders may be on missing disks. Those are recorded in /etc, which also has the unit.
+// Both folders may be on missing disks, which outer_record.h records.
 // machine_record.h has its lines, and start_plan.h the decision at a start.
 #pragma once
 #include "cli/troupe/record/run_count.h"
@@ -61,7 +61,7 @@ err_t data_record_prepare_restart(const topology_t *t, why_t *why) MUST_USE;
 void data_record_write(const topology_t *t);
 // The same, but only if there is a record: a first start that fails leaves none.
 void data_record_write_keys(const topology_t *t);
-// Records the disks of both folders in /etc, unless they are the root. A failure is ignored.
+// Records the disks of both folders in /etc (outer_record.h).
 void data_record_write_outer(const topology_vars_t *vars);
 // Returns true if the record names this node, and a store of that cluster.
 bool data_record_has(const topology_vars_t *vars, const char *node, uint64_t cluster_id);

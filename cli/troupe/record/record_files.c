@@ -44,13 +44,6 @@ record_files_t record_files_load(arena_t *arena, const topology_vars_t *vars) {
                           strrchr(r.data, '/') + 1, (unsigned)hash_fnv64a(r.data, strlen(r.data)));
     r.copy = arena_printf(arena, "%s/" NEEDED_DISKS_RECORD, vars->data);
     r.kept = arena_printf(arena, "%s.kept", r.path);
-    // Only the data folder names another configuration, so a start without it looks here.
-    const topology_vars_t usual = {0};
-    const char *config = record_plain_path(arena, streq(r.data, vars_data(arena, &usual))
-                                                      ? vars_config(arena, &usual)
-                                                      : vars->config);
-    r.outer = arena_printf(arena, "/etc/troupe-%08x.disks",
-                           (unsigned)hash_fnv64a(config, strlen(config)));
     if (!CANARY(START_IGNORES_RECORD)) {
         r.exists = !access(r.path, F_OK) || !access(r.copy, F_OK);
         r.is = machine_record_join(arena, r.data, record_read_text(arena, r.path),

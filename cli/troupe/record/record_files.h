@@ -1,5 +1,5 @@
-// record_files - finds and loads the files of a machine's record. It serves data_record.c and
-// start_check.c; other modules use those.
+// record_files - finds and loads the two files of a machine's record. It serves the files of this
+// folder; other modules use data_record.h.
 #pragma once
 #include "cli/troupe/record/machine_record.h"
 
@@ -11,7 +11,6 @@ typedef struct {
     const char *data;        // the data folder, as a plain path
     const char *path, *copy; // in the configuration folder; in the data folder
     const char *kept;        // has the disks of what a reset has kept, until the next start
-    const char *outer;       // in /etc: has the disks of both folders
     bool exists;             // also if it is empty or cannot be read
     bool is_superseded;      // the file is there, but counts as missing
     machine_record_t is;

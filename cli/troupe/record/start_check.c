@@ -3,7 +3,7 @@
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/record/data_record.h"
-#include "cli/troupe/record/record_files.h"
+#include "cli/troupe/record/outer_record.h"
 #include "cli/troupe/record/start_plan.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/store_damage.h"
@@ -28,20 +28,8 @@ typedef struct {
 } start_check_t;
 
 // ---- the view -----------------------------------------------------------------------------------
-// The outer record may name an earlier data folder. That counts only if the configuration folder
-// has no record at all.
-static needed_disks_t recorded_disks(const record_files_t *r) {
-    const char *config = record_plain_path(r->arena, r->vars->config);
-    const needed_disks_t outer = needed_disks_parse(r->arena, record_read_text(r->arena, r->outer));
-    needed_disks_t disks = {0};
-    text_t lines = {.arena = r->arena};
-    needed_disks_keep(r->arena, config, outer, &disks);
-    const bool has_records =
-        fs_has_content(arena_printf(r->arena, "%s/" DATA_RECORD_FOLDER, config));
-    needed_disks_print(has_records ? disks : outer, &lines);
-    text_addf(&lines, "%s\n", record_read_text(r->arena, r->kept));
-    needed_disks_print(r->is.disks, &lines);
-    return needed_disks_parse(r->arena, text_str(&lines));
+static needed_disks_t kept_disks(const record_files_t *r) {
+    return needed_disks_parse(r->arena, record_read_text(r->arena, r->kept));
 }
 
 static err_t check_listed(arena_t *arena, const char *folder, why_t *why) {
@@ -62,7 +50,9 @@ static err_t check_link(arena_t *arena, const char *folder, why_t *why) {
 
 // Checks the disks of the folders whose names end with `suffix`.
 static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why) {
-    err_t err = needed_disks_check(recorded_disks(r), suffix, true, why);
+    err_t err = *suffix ? ERR_OK : outer_record_check(r, why);
+    if (!err) err = needed_disks_check(kept_disks(r), suffix, true, why);
+    if (!err) err = needed_disks_check(r->is.disks, suffix, true, why);
     if (err || *suffix) return err;
     // A new installation has no record in /etc, and neither has a root that each boot makes anew.
     if (fs_is_missing(r->path)) err = check_listed(r->arena, r->vars->config, why);
@@ -72,16 +62,6 @@ static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why
         if (!offline_has_log(r->is.stores[i].dir))
             err = check_listed(r->arena, r->is.stores[i].dir, why);
     return err ? err : check_link(r->arena, r->data, why);
-}
-
-// systemd makes the source of a bind mount if its disk is late, and mounts that empty folder.
-static bool has_other_config(const record_files_t *r) {
-    const char *config = record_plain_path(r->arena, r->vars->config);
-    const char *identity = needed_disks_identity(r->arena, config);
-    needed_disks_t was = {0};
-    needed_disks_keep(r->arena, config, recorded_disks(r), &was);
-    return was.len && !streq(was.at->point, "/etc") && *identity &&
-           !streq(identity, was.at->identity) && !fs_has_content(config);
 }
 
 // The record may be behind a link to a disk that is not mounted. Returns NULL if it is not.
@@ -144,7 +124,6 @@ static start_check_t look(arena_t *arena, const topology_vars_t *vars, const top
     c.view.names_others = t && t->machines && store_damage_count_machines(vars->config) > 1;
     const char *pki = t ? record_pki_of(arena, t) : NULL;
     c.view.lacks_ca = pki && fs_is_missing(arena_printf(arena, "%s/ca.crt", pki));
-    c.view.has_other_config = t && has_other_config(r);
     if (!t || !r->exists) return c;
     c.former_store = find_former_store(r, c.stores);
     c.view.has_former_store = c.former_store;
@@ -211,13 +190,6 @@ static err_t decide(const start_check_t *c, why_t *why) {
                        "%s is a link that leads nowhere. Is its disk mounted? To go on without "
                        "that configuration, remove your link",
                        or_empty(find_broken_link(r)));
-    case START_CAUSE_OTHER_CONFIG:
-        return why_set(why, ERR_CONFLICT,
-                       "%s is empty, and is another folder than at the last start. Mount the right "
-                       "disk, and repeat its bind mounts. If it is lost: `troupe restore FILE`, or "
-                       "this machine's line of `troupe join --replace`. To found a new cluster "
-                       "instead: `troupe reset`",
-                       r->vars->config);
     case START_CAUSE_STORE_OF_OTHER:
         return why_set(why, ERR_CONFLICT,
                        "%s has the data of another cluster than at the last start. Is the right "
@@ -332,7 +304,10 @@ err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) {
 
 const char *data_record_find_unmounted(arena_t *arena, const topology_vars_t *vars) {
     const record_files_t r = record_files_load(arena, vars);
-    return needed_disks_find_missing(recorded_disks(&r));
+    const needed_disk_t *outer = outer_record_find_missing(&r);
+    if (outer) return outer->folder;
+    const char *kept = needed_disks_find_missing(kept_disks(&r));
+    return kept ? kept : needed_disks_find_missing(r.is.disks);
 }
 
 // The link counts also if the copy of the record is there: the configuration is behind it.

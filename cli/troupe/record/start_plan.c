@@ -40,7 +40,6 @@ static start_plan_t check_founding(const start_view_t *view) {
 static start_plan_t check_unrecorded(const start_view_t *view) {
     const start_store_t *s = view->stores_len ? view->stores : NULL;
     if (view->has_broken_link) return waits(START_CAUSE_LINK);
-    if (view->has_other_config && !(s && s->has_log)) return refuses(START_CAUSE_OTHER_CONFIG, 0);
     if (s && s->joins && !s->has_log && view->names_others && view->lacks_ca)
         return refuses(START_CAUSE_OTHER_MASTERS, 0);
     return check_founding(view);

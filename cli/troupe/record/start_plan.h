@@ -18,7 +18,6 @@ typedef struct {
     bool lacks_disk;
     bool is_recorded;            // the record exists, also if it is damaged
     bool has_broken_link;        // on the way to the record
-    bool has_other_config;       // an empty folder is mounted in the place of the configuration
     bool lacks_ca;               // the start would make one
     bool has_data;               // the data folder is there
     const start_store_t *stores; // those that the start would open
@@ -35,7 +34,6 @@ typedef enum {
     START_CAUSE_UNFINISHED,
     START_CAUSE_DISK,
     START_CAUSE_LINK,
-    START_CAUSE_OTHER_CONFIG,
     START_CAUSE_STORE_MISSING,
     START_CAUSE_STORE_OF_OTHER,
     START_CAUSE_DATA_MISSING,

@@ -47,7 +47,8 @@ install_machine m1 11
 given "mkdir -p /etc/troupe $DATA /disks/etc /disks/data; mount --bind /disks/etc /etc/troupe; mount --bind /disks/data $DATA"
 found; switch_off
 given "mkdir /mnt/disk/etc /mnt/disk/data; mount --bind /mnt/disk/etc /etc/troupe; mount --bind /mnt/disk/data $DATA"
-says "empty folders in the place of both found nothing" "/etc/troupe is empty.*troupe reset" "troupe up -d"
+says "empty folders in the place of both found nothing" "Another disk or folder is there" "troupe up -d"
+says "... nor does init" "Another disk or folder is there" "troupe down; troupe init"
 given "troupe down; troupe reset --yes"
 check "... until a reset" typed "troupe up -d"
 switch_off; given "umount /etc/troupe $DATA; cp -a /disks/data /disks/old; troupe up -d; troupe down; troupe reset --yes --keep-data"
@@ -62,6 +63,17 @@ given "mkdir $DATA /disks/data /srv/config; mount --bind /disks/data $DATA
     troupe up -d --config-dir /srv/config; troupectl create configmap mine; systemctl enable troupe"
 switch_off; given "umount $DATA"
 waits_and_returns "a late data folder that names the configuration" "mount --bind /disks/data $DATA"
+switch_off; given "umount $DATA; mkdir /disks/empty; mount --bind /disks/empty $DATA"
+waits_and_returns "an empty disk in its place" "umount $DATA; mount --bind /disks/data $DATA"
+start_over
+
+given "mkdir -p /etc/troupe $DATA /disks/etc /disks/data; mount --bind /disks/etc /etc/troupe; mount --bind /disks/data $DATA"
+found; switch_off
+check "folders that were emptied on the same disks are a new machine" typed "find /etc/troupe $DATA -mindepth 1 -delete; troupe up -d"
+switch_off; given "umount /etc/troupe $DATA; mkdir /disks/new-etc /disks/new-data; mount --bind /disks/new-etc /etc/troupe; mount --bind /disks/new-data $DATA"
+says "a restore asks before it uses new disks" "accept loss /etc/troupe" "troupe restore /srv/backup --yes"
+check "... and its advice works" typed "troupe accept loss /etc/troupe; troupe accept loss $DATA; troupe restore /srv/backup --yes"
+check "... with the former objects" until_true 20 has_own_cluster
 start_over
 
 found; switch_off

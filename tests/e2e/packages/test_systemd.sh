@@ -143,7 +143,7 @@ check "a cluster on that disk" inside sh -ec 'troupe up -d; troupectl create con
 boot_unit 'umount /etc/troupe; rm -r /etc/troupe/*; cp -a /both/etc/. /etc/troupe'
 check "a start does not take an earlier copy of the configuration" until_true 30 waits_for '/etc/troupe was on a disk'
 boot_unit 'umount /var/lib/troupe; rm -r /etc/troupe/* /var/lib/troupe/*'
-check "it waits for both folders" until_true 30 waits_for '/etc/troupe was on a disk.*/var/lib/troupe was on a disk'
+check "it waits without any record in both folders" until_true 30 waits_for '/etc/troupe was on a disk'
 check_text "init founds nothing meanwhile" 'is not mounted' "$(inside troupe init 2>&1)"
 inside troupe accept loss /etc/troupe > /dev/null
 check "the data are still needed after the loss of the configuration" until_true 30 waits_for ': /var/lib/troupe was on a disk'
