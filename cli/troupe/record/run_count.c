@@ -86,7 +86,7 @@ run_counts_t run_counts_raise(arena_t *arena, const char *data, const run_counts
         if (file && event == RUN_COUNT_START && !*was.identity && !*is.identity)
             was = (run_count_t){.count = is.count, .identity = NOT_MADE};
         const char *text = arena_printf(arena, "%lld\n", (long long)is.count);
-        bool is_due = *is.identity && (event == RUN_COUNT_START || !is_replaced(was, is));
+        bool is_due = file && *is.identity && (event == RUN_COUNT_START || !is_replaced(was, is));
         if (is_due) (void)mkdir(parent_of(arena, file), 0700);
         next.of[i] = is_due && !fs_replace(file, text, strlen(text), 0644, NULL) ? is : was;
     }

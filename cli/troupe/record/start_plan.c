@@ -38,9 +38,9 @@ static start_plan_t check_founding(const start_view_t *view) {
 
 // A master that joins has the cluster's CA before its first start.
 static start_plan_t check_unrecorded(const start_view_t *view) {
-    const start_store_t *s = view->stores_len ? view->stores : NULL;
+    const start_store_t s = view->stores_len ? view->stores[0] : (start_store_t){0};
     if (view->has_broken_link) return waits(START_CAUSE_LINK);
-    if (s && s->joins && !s->has_log && view->names_others && view->lacks_ca)
+    if (s.joins && !s.has_log && view->names_others && view->lacks_ca)
         return refuses(START_CAUSE_OTHER_MASTERS, 0);
     return check_founding(view);
 }
