@@ -132,6 +132,7 @@ err_t accept_store(arena_t *arena, const topology_vars_t *vars, const char *path
     const char *dir = record_plain_path(arena, folder_link_follow(arena, link));
     const char *former = record_plain_path(arena, folder_link_follow(arena, path));
     successor_file_t file;
+    if (data_record_check_disks(vars, why)) return ERR_CONFLICT;
     if (!streq(former, dir) && !has_prefix(former, arena_printf(arena, "%s.", dir)))
         return why_set(why, ERR_USAGE, "name %1$s, or a folder beside it, such as %1$s.before-TIME",
                        dir);

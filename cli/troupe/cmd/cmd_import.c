@@ -369,7 +369,8 @@ static err_t check_empty(arena_t *arena, const import_args_t *a, why_t *why) {
             why, ERR_CONFLICT,
             "this machine belongs to a cluster of Troupe, and an import founds a new one. "
             "To delete the present one: troupe down, then troupe reset --delete-data");
-    return data_record_check_stopped(vars, why);
+    const err_t err = data_record_check_disks(vars, why);
+    return err ? err : data_record_check_stopped(vars, why);
 }
 
 // Any command of k3s, such as `k3s kubectl`, may leave its programs in the default folder.

@@ -3,6 +3,7 @@
 #include "cli/troupe/accept/accept_state.h"
 #include "cli/troupe/admin/snapshot_ops.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/record/data_record.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"
@@ -86,6 +87,7 @@ static err_t restore(const store_ops_t *o, const char *path, arena_t *arena, why
                    dir, o->vars.node);
         return err;
     }
+    if (data_record_check_disks(&o->vars, why)) return ERR_NOT_FOUND;
     CLEANUP(close_fdp) int lock = -1;
     err_t err = o->set_aside ? accept_lock_stopped(arena, &o->vars, &lock, why) : ERR_OK;
     if (err == ERR_OK && o->set_aside) err = set_store_aside(link, path, arena, why);

@@ -3,6 +3,7 @@
 #include "cli/troupe/admin/rebuild_wait.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/record/data_record.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/store_damage.h"
 #include "runtime/api/print/table.h"
@@ -202,7 +203,8 @@ static err_t refuse_few_voters(const store_ops_t *o, const char *named, arena_t 
     if (err != ERR_OK) return err;
     size_t begun = last_start_voters(arena, &last, dir);
     // The first master began alone, and a lost folder cannot say which masters have joined since.
-    size_t listed = store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
+    size_t listed =
+        store_damage_count_machines(last.vars.config ? last.vars.config : o->vars.config);
     if (!found.log_is_read && begun <= 1 && listed) begun = listed;
     if (!voters || (!found.log_is_read && begun > voters)) voters = begun;
     // Without a folder of machines, the other master cannot be asked.
@@ -269,9 +271,9 @@ static err_t run(const store_ops_t *o, const char *const *words, size_t len, are
     const char *verb = len ? words[0] : "", *dir = store_dir(arena, o, len > 1 ? words[1] : NULL);
     if (streq(verb, "status") && len == 1) return status(o, arena, why);
     if (streq(verb, "check")) return check(dir, arena, why);
-    if (streq(verb, "recover")) return recover(o, dir, arena, why);
-    if (streq(verb, "rebuild")) return rebuild(o, dir, arena, why);
-    return no_verb(why);
+    if (!streq(verb, "recover") && !streq(verb, "rebuild")) return no_verb(why);
+    if (len == 1 && data_record_check_disks(&o->vars, why)) return ERR_NOT_FOUND;
+    return streq(verb, "recover") ? recover(o, dir, arena, why) : rebuild(o, dir, arena, why);
 }
 
 err_t cmd_store(int argc, char **argv, why_t *why) {

@@ -6,13 +6,16 @@
 #include "cli/troupe/supervisor/notify.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include <errno.h>
 #include <signal.h>
+#include <unistd.h>
 
 // A version on trial must fail, so that the old one returns.
 static bool may_pass(const topology_vars_t *folders, err_t err) {
     why_t why;
     if (handover_is_requested(folders->run, NULL)) return false;
     if (data_record_start_waits(folders)) return true;
+    if (access(folders->data, W_OK) && errno == EROFS) return true;
     return err == ERR_UNAVAILABLE && !store_is_damaged(folders, &why);
 }
 

@@ -28,7 +28,7 @@ switch_off() { given "troupe down; troupe reset --yes --keep-data"; }
 found() { given "systemctl enable --now troupe; troupectl create configmap mine; troupe backup /srv/backup"; }
 list_disk() { given "echo '/dev/disk/by-label/late $1 ext4 nofail 0 0' > /etc/fstab"; } # POINT
 has_own_cluster() { ctl get configmap mine; }
-is_waiting() { grep "waits, and is repeated: .*not mounted" <<< "$(typed "troupe status")"; }
+is_waiting() { grep "waits, and is repeated: .*${1:-not mounted}" <<< "$(typed "troupe status")"; } # [REGEX]
 waits_and_returns() { # WHAT COMMANDS-THAT-MOUNT
     given "systemctl reset-failed; systemctl start --no-block troupe"
     check "$1: the unit waits" until_true 10 is_waiting
@@ -85,6 +85,10 @@ start_over
 found; switch_off
 given "mv $DATA /disks/data; ln -s /mnt/disk/data $DATA"; list_disk /mnt/disk
 waits_and_returns "a data folder that has just moved to a late disk" "mount --bind /disks /mnt/disk"
+switch_off; given "mount -o remount,bind,ro /mnt/disk; systemctl start --no-block troupe"
+check "a read-only disk: the unit waits" until_true 10 is_waiting "Read-only"
+given "mount -o remount,bind,rw /mnt/disk"
+check "... and then serves the same cluster" until_true 20 has_own_cluster
 switch_off; given "mv /disks/data /disks/lost"
 says "a restore names a link to a lost data folder" "mkdir -p /mnt/disk/data" "troupe restore /srv/backup --yes"
 check "... and its advice works" typed "mkdir -p /mnt/disk/data; troupe restore /srv/backup --yes"
@@ -92,6 +96,9 @@ start_over
 
 found; switch_off
 given "mv $DATA/store /disks/store; ln -s /mnt/disk/store $DATA/store"; list_disk /mnt/disk
+for command in "store rebuild --yes" "store recover --yes" "accept store $DATA/store" "snapshot restore /srv/backup"; do
+    says "$command names the missing disk" "not mounted" "troupe $command"
+done
 waits_and_returns "a store that has just moved to a late disk" "mount --bind /disks /mnt/disk"
 switch_off; given "umount /mnt/disk; : > /etc/fstab; troupe accept loss /mnt/disk; troupe restore /srv/backup --yes"
 switch_off; given "mount --bind /disks /mnt/disk"
