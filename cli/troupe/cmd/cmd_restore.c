@@ -586,6 +586,8 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (!err && !flags.ops.dry_run) err = detached_begin(flags.ops.vars.run, argc, argv, why);
     if (!err) err = data_choice_check(&flags.ops.vars, false, why);
     if (!err) err = data_record_check_disks(&flags.ops.vars, why);
+    if (!err && !data_record_exists(&flags.ops.vars))
+        err = data_record_check_places(&flags.ops.vars, why);
     if (!err && !has_file) err = fetch_backup(&job, &flags, &fetched, why);
     if (!err) err = open_backup(&job, flags.identity, &plain, why);
     if (err) return err;

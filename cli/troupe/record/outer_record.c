@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <unistd.h>
 
+#define GIVEN_UP "# Written by troupe accept loss: a boot founds no cluster on this machine.\n"
 enum { CONFIG_FOLDER, DATA_FOLDER, FOLDERS };
 
 static const char *folder_of(const record_files_t *r, int which) {
@@ -85,13 +86,18 @@ err_t outer_record_give_up(const record_files_t *r, const char *point, why_t *wh
         const needed_disks_t disks = load(r, which);
         needed_disks_t kept = {.at = disks.at};
         for (size_t i = 0; i < disks.len; i++)
-            if (!streq(disks.at[i].point, point) || is_same_mount(r, &disks.at[i]))
+            if (!streq(disks.at[i].point, point) || !is_awaited(r, &disks.at[i]))
                 kept.at[kept.len++] = disks.at[i];
         if (kept.len == disks.len) continue;
-        result = save(r, which, kept, why);
+        result = kept.len ? save(r, which, kept, why)
+                          : fs_replace(file_of(r, which), GIVEN_UP, strlen(GIVEN_UP), 0644, why);
         if (result) return result;
     }
     return result;
+}
+
+bool outer_record_is_given_up(const record_files_t *r) {
+    return !r->exists && streq(record_read_text(r->arena, file_of(r, DATA_FOLDER)), GIVEN_UP);
 }
 
 err_t outer_record_remove(const record_files_t *r, why_t *why) {

@@ -17,6 +17,8 @@ void outer_record_write(const record_files_t *r);
 const needed_disk_t *outer_record_find_missing(const record_files_t *r);
 // Returns ERR_NOT_FOUND, with the next steps, if there is such a disk.
 err_t outer_record_check(const record_files_t *r, why_t *why) MUST_USE;
-// Forgets the disk at `point`. ERR_NOT_FOUND: it is not recorded, or it is mounted.
+// Forgets the disk at `point`. ERR_NOT_FOUND: the machine does not wait for it.
 err_t outer_record_give_up(const record_files_t *r, const char *point, why_t *why) MUST_USE;
+// Returns true if the machine's whole record was lost with the disks that were given up.
+bool outer_record_is_given_up(const record_files_t *r);
 err_t outer_record_remove(const record_files_t *r, why_t *why) MUST_USE;

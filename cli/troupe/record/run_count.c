@@ -73,6 +73,13 @@ int64_t run_count_read(const char *data) {
     return read_folder(&arena, data, &folders[0]).count;
 }
 
+bool run_counts_lack_volumes(const char *data, const run_counts_t *recorded) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const char *identity = recorded->of[1].identity;
+    return !is_empty(identity) && !streq(identity, NOT_MADE) &&
+           !read_folder(&arena, data, &folders[1]).count;
+}
+
 run_counts_t run_counts_raise(arena_t *arena, const char *data, const run_counts_t *recorded,
                               run_count_event_t event) {
     const int64_t now_ms = clock_wall_ms();

@@ -32,6 +32,8 @@ bool run_counts_parse_line(arena_t *arena, const char *line, run_counts_t *count
 void run_counts_print(const run_counts_t *counts, text_t *out);
 
 int64_t run_count_read(const char *data); // 0: the data folder has none
+// Returns true if the folder of volumes had a count, and has none now.
+bool run_counts_lack_volumes(const char *data, const run_counts_t *recorded);
 // Raises the counts in the folders, and returns those for the next record. A stop leaves out a
 // folder that was replaced since the start: it may be an old copy below a lost mount.
 run_counts_t run_counts_raise(arena_t *arena, const char *data, const run_counts_t *recorded,

@@ -12,6 +12,7 @@
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/format/shell_word.h"
+#include "runtime/io/path_probe.h"
 #include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
@@ -38,6 +39,12 @@ static err_t check_listed(arena_t *arena, const char *folder, why_t *why) {
                : needed_disks_check_listed("/etc/fstab", folder_link_follow(arena, folder), why);
 }
 
+// A folder of volumes that hangs does not hold up the start.
+static err_t check_listed_volumes(arena_t *arena, const char *data, why_t *why) {
+    const char *volumes = arena_printf(arena, "%s/" VOLUMES_FOLDER, data);
+    return path_probe(volumes, NULL) ? ERR_OK : check_listed(arena, volumes, why);
+}
+
 // Troupe does not make the target of a link: it might lie below the mount point of a late disk.
 static err_t check_link(arena_t *arena, const char *folder, why_t *why) {
     const char *target = folder_link_follow(arena, folder);
@@ -58,6 +65,8 @@ static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why
     if (fs_is_missing(r->path)) err = check_listed(r->arena, r->vars->config, why);
     // A missing folder may have been moved to a new disk since the last start.
     if (!err && fs_is_missing(r->copy)) err = check_listed(r->arena, r->data, why);
+    if (!err && (fs_is_missing(r->copy) || run_counts_lack_volumes(r->data, &r->is.counts)))
+        err = check_listed_volumes(r->arena, r->data, why);
     for (size_t i = 0; !err && i < r->is.stores_len; i++)
         if (!offline_has_log(r->is.stores[i].dir))
             err = check_listed(r->arena, r->is.stores[i].dir, why);
@@ -286,8 +295,19 @@ err_t data_record_check_places(const topology_vars_t *vars, why_t *why) {
     err_t err = check_listed(&arena, config, why);
     if (!err) err = check_listed(&arena, data, why);
     if (!err) err = check_listed(&arena, arena_printf(&arena, "%s/store", data), why);
+    if (!err) err = check_listed_volumes(&arena, data, why);
     if (!err) err = check_link(&arena, config, why);
     return err ? err : check_link(&arena, data, why);
+}
+
+err_t data_record_check_boot(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const record_files_t r = record_files_load(&arena, vars);
+    if (!outer_record_is_given_up(&r)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "this machine has lost its data and its configuration. Type its line of `troupe "
+                   "join --replace`, or `sudo troupe restore FILE` if it was the only master. To "
+                   "found a new cluster instead: sudo troupe up -d");
 }
 
 err_t data_record_check_counts(const topology_vars_t *vars, why_t *why) {

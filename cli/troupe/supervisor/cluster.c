@@ -211,7 +211,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     notify_send("STATUS=starting");
     e = parent_run(&parent, why);
     if (e) (void)store_is_damaged(&o->vars, why);
-    data_place_update(&o->vars);
+    data_place_leave(&o->vars);
     data_record_count_run(&o->vars, RUN_COUNT_STOP);
     machine_watch_destroy(&parent.watch);
     mark_master(arena, &o->vars, false);
@@ -495,6 +495,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = twin_mark_check(o->vars.data, why);
     if (!e) e = check_record(o, &arena, why);
+    if (!e && is_unit) e = data_record_check_boot(&o->vars, why);
     if (!e && lacked_disk) e = refuse_new_disk(&named, why);
     if (!e) e = check_node(o, &arena, why);
     if (!e) e = take_shared_settings(o, &arena, why);

@@ -62,6 +62,10 @@ static bool has_pods(arena_t *arena, const char *data) {
     return fs_has_content(arena_printf(arena, "%s/pods", data));
 }
 
+static bool has_ended_pods(arena_t *arena, const topology_vars_t *vars) {
+    return !access(arena_printf(arena, "%s/" KUBELET_SHUTDOWN_DONE, vars->run), F_OK);
+}
+
 static err_t refuse_copy(const char *folder, const char *data, why_t *why) {
     return why_set(
         why, ERR_CONFLICT,
@@ -92,7 +96,7 @@ static err_t check_run_folder(arena_t *arena, const topology_vars_t *vars, why_t
 err_t data_place_check(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     if (check_run_folder(&arena, vars, why)) return ERR_CONFLICT;
-    if (!access(arena_printf(&arena, "%s/" KUBELET_SHUTDOWN_DONE, vars->run), F_OK)) return ERR_OK;
+    if (has_ended_pods(&arena, vars)) return ERR_OK;
     const data_place_t was = place_read(&arena, vars), now = place_of(&arena, vars);
     if (*was.volumes && *now.volumes && !streq(was.volumes, now.volumes))
         return refuse_copy(arena_printf(&arena, "%s/" VOLUMES_FOLDER, now.path), now.path, why);
@@ -133,6 +137,14 @@ void data_place_update(const topology_vars_t *vars) {
     bool is_same_folder = !*was.volumes || streq(was.volumes, identity_of(&arena, volumes));
     if (is_same_folder && streq(was.data, now.data) && !streq(was.volumes, now.volumes))
         data_place_write(vars);
+}
+
+void data_place_leave(const topology_vars_t *vars) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    if (has_ended_pods(&arena, vars) && !data_place_check_restart(vars, NULL))
+        data_place_forget(vars);
+    else
+        data_place_update(vars);
 }
 
 void data_place_forget(const topology_vars_t *vars) {

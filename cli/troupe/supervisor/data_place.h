@@ -13,4 +13,6 @@ err_t data_place_check_restart(const topology_vars_t *vars, why_t *why) MUST_USE
 void data_place_write(const topology_vars_t *vars);
 // Records that the first volume has come or the last one has gone. It accepts no other folder.
 void data_place_update(const topology_vars_t *vars);
+// Call it at a stop. If `troupe node stop` has ended the pods, a copy may take the folder's place.
+void data_place_leave(const topology_vars_t *vars);
 void data_place_forget(const topology_vars_t *vars); // all containers have ended

@@ -74,6 +74,29 @@ switch_off; given "umount /etc/troupe $DATA; mkdir /disks/new-etc /disks/new-dat
 says "a restore asks before it uses new disks" "accept loss /etc/troupe" "troupe restore /srv/backup --yes"
 check "... and its advice works" typed "troupe accept loss /etc/troupe; troupe accept loss $DATA; troupe restore /srv/backup --yes"
 check "... with the former objects" until_true 20 has_own_cluster
+switch_off; given "umount /etc/troupe $DATA; systemctl enable troupe; troupe accept loss /etc/troupe; troupe accept loss $DATA"
+says "a boot founds no cluster after both folders were given up" "join --replace" \
+    "systemctl reset-failed; systemctl start troupe || systemctl show troupe -p StatusText; journalctl -u troupe -n 20"
+check "... and leaves the data folder without a store" typed "troupe down; test ! -e $DATA/store"
+check "... until a person asks for one" typed "troupe up -d"
+start_over
+
+given "mkdir -p $DATA/volumes/pvc-1"
+found; switch_off
+given "mv $DATA/volumes /disks/volumes; mkdir $DATA/volumes"; list_disk $DATA/volumes
+waits_and_returns "volumes that have just moved to a late disk" "mount --bind /disks/volumes $DATA/volumes"
+switch_off; given "umount -q $DATA/volumes || true"; start_over
+
+found
+given "troupe node stop; troupe down; cp -a $DATA /disks/copy; mount --bind /disks/copy $DATA"
+check "status accepts a copy that was made after the pods had ended" prints_no_line "was replaced" typed "troupe status || true"
+start_over
+
+given "mkdir $DATA"; list_disk $DATA/volumes
+says "a first start asks for the disk of the volumes" "volumes, which is not mounted" "troupe up -d"
+says "... and so does an import" "volumes, which is not mounted" "troupe import"
+given ": > /etc/fstab; ln -s /mnt/disk/config /etc/troupe"
+says "a restore names a link to a lost configuration" "mkdir -p /mnt/disk/config" "troupe restore /srv/backup --yes"
 start_over
 
 found; switch_off
@@ -111,7 +134,12 @@ line=$(typed "troupe init" | join_line)
 BOOTED=m2
 list_disk $DATA
 says "a replacement asks for a disk of fstab first" "not mounted" "troupe join $line --master --replace m2"
-given ": > /etc/fstab; troupe join $line --master"
+given ": > /etc/fstab; mkdir -p $DATA /disks/old /disks/new; mount --bind /disks/old $DATA; troupe join $line"
+switch_off; given "umount $DATA; mount --bind /disks/new $DATA"
+check "a worker with a new disk needs its advice once" typed "troupe accept loss $DATA; troupe up -d"
+given "troupe down; troupe reset --yes --delete-data; umount $DATA"
+BOOTED=m1 given "troupectl delete machine m2"
+given "troupe join $line --master"
 check "m2 votes" ctl wait --for=condition=StoreMember machine/m2 --timeout="$(limit_s 30)s"
 switch_off; given "mv $DATA /etc/troupe/data-folders /srv"
 says "a joined master without data and record makes no CA" "--replace m2" "troupe up -d; test ! -e $DATA/pki"
