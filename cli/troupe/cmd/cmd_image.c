@@ -10,6 +10,7 @@
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/record/data_choice.h"
+#include "cli/troupe/record/data_record.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/role.h"
 #include "runtime/api/message/msg.h"
@@ -263,6 +264,7 @@ err_t cmd_image(int argc, char **argv, why_t *why) {
     arena_t arena = {0};
     data_choice_follow(&arena, &flags.vars);
     err = vars_complete(&arena, &flags.vars, why);
+    if (!err && (imports || repairs)) err = data_record_check_disks(&flags.vars, why);
     for (size_t i = 1; !err && imports && i < len; i++) err = import(&flags, &arena, words[i], why);
     if (!err && repairs) err = repair(&flags, &arena, why);
     if (!err && (lists || removes)) err = list_or_remove(&flags, &arena, words, len, why);

@@ -119,7 +119,7 @@ start_over
 
 found; switch_off
 given "mv $DATA/store /disks/store; ln -s /mnt/disk/store $DATA/store"; list_disk /mnt/disk
-for command in "store rebuild --yes" "store recover --yes" "accept store $DATA/store" "snapshot restore /srv/backup"; do
+for command in "store rebuild --yes" "store recover --yes" "accept store $DATA/store" "snapshot restore /srv/backup" "image import /srv/backup"; do
     says "$command names the missing disk" "not mounted" "troupe $command"
 done
 waits_and_returns "a store that has just moved to a late disk" "mount --bind /disks /mnt/disk"
