@@ -22,7 +22,7 @@ install_machine() { # HOST LAST-BYTE
 mount --rbind /usr usr; mount -t tmpfs local usr/local; mkdir usr/local/bin; mount --bind -o ro '$BIN' usr/local/bin"
 }
 typed() { inside timeout "$(limit_s 60)" sh -ec "$1" 2>&1 < /dev/null; } # COMMANDS
-given() { local out; out=$(typed "$1") || { not_ok "$1"; note "$out"; }; } # COMMANDS
+given() { local out; out=$(typed "$1") || { not_ok "$1"; note "${out//$'\n'/$'\n# '}"; }; } # COMMANDS
 says() { check_text "$1" "$2" "$(typed "$3")"; }                                          # WHAT REGEX COMMANDS
 switch_off() { given "troupe down; troupe reset --yes --keep-data"; }
 found() { given "systemctl enable --now troupe; troupectl create configmap mine; troupe backup /srv/backup"; }
