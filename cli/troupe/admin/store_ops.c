@@ -130,8 +130,8 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
     if (awaited)
         return why_set(why, ERR_UNAVAILABLE, "the start of Troupe waits, and is repeated: %s",
                        awaited);
-    if (data_record_check_stopped(&o->vars, why) || store_is_damaged(&o->vars, why) ||
-        lock_check_run_folder(&o->vars, why))
+    if (data_record_check_stopped(&o->vars, why) || data_record_check_boot(&o->vars, why) ||
+        store_is_damaged(&o->vars, why) || lock_check_run_folder(&o->vars, why))
         return ERR_UNAVAILABLE;
     const char *no_leader = streq(peer, "store") ? store_no_leader(o, &arena, NULL) : NULL;
     if (no_leader)

@@ -307,7 +307,7 @@ err_t data_record_check_boot(const topology_vars_t *vars, why_t *why) {
     return why_set(why, ERR_CONFLICT,
                    "this machine has lost its data and its configuration. Type its line of `troupe "
                    "join --replace`, or `sudo troupe restore FILE` if it was the only master. To "
-                   "found a new cluster instead: sudo troupe up -d");
+                   "found a new cluster instead: `troupe reset`");
 }
 
 err_t data_record_check_counts(const topology_vars_t *vars, why_t *why) {

@@ -417,11 +417,14 @@ static err_t choose_topology(cluster_options_t *o, arena_t *arena, why_t *why) {
                        "%s was last started with the topology %s: start that with `troupe up`, or "
                        "give -f %s to start a one-machine cluster on these data",
                        data, o->topology, o->builtin);
-    if (o->topology[0] != '@' && access(o->topology, R_OK) < 0)
+    const bool is_unreadable = o->topology[0] != '@' && access(o->topology, R_OK) < 0;
+    const int cause = errno;
+    if (is_unreadable && data_record_check_disks(&folders, why)) return ERR_NOT_FOUND;
+    if (is_unreadable)
         return why_set(why, ERR_NOT_FOUND,
                        "%s was last started with the topology %s, which cannot be read: %s. Name "
                        "one with -f. If `troupe init` or `troupe join` wrote it, type that again",
-                       data, o->topology, strerror(errno));
+                       data, o->topology, strerror(cause));
     if (!o->status_fd && streq(or_empty(o->vars.node), or_empty(last.vars.node)))
         printf("starting %s as node %s, as at the last start on %s\n", o->topology, o->vars.node,
                data);
@@ -435,6 +438,10 @@ static err_t check_record(const cluster_options_t *o, arena_t *arena, why_t *why
     if (topology_load(arena, o->topology, &o->vars, &topology, NULL))
         return data_record_check_disks(&o->vars, why);
     return data_record_check_files(&topology, why);
+}
+
+static bool founds_builtin(const cluster_options_t *o, arena_t *arena) {
+    return *o->topology == '@' && !offline_has_log(arena_printf(arena, "%s/store", o->vars.data));
 }
 
 // A topology that was written by hand may name its store and its keys in another way.
@@ -495,7 +502,7 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = twin_mark_check(o->vars.data, why);
     if (!e) e = check_record(o, &arena, why);
-    if (!e && is_unit) e = data_record_check_boot(&o->vars, why);
+    if (!e && (is_unit || founds_builtin(o, &arena))) e = data_record_check_boot(&o->vars, why);
     if (!e && lacked_disk) e = refuse_new_disk(&named, why);
     if (!e) e = check_node(o, &arena, why);
     if (!e) e = take_shared_settings(o, &arena, why);

@@ -78,7 +78,8 @@ switch_off; given "umount /etc/troupe $DATA; systemctl enable troupe; troupe acc
 says "a boot founds no cluster after both folders were given up" "join --replace" \
     "systemctl reset-failed; systemctl start troupe || systemctl show troupe -p StatusText; journalctl -u troupe -n 20"
 check "... and leaves the data folder without a store" typed "troupe down; test ! -e $DATA/store"
-check "... until a person asks for one" typed "troupe up -d"
+for command in status check "up -d"; do says "... and $command names the cures" "join --replace" "troupe $command"; done
+check "... until a reset" typed "test ! -e $DATA/store; troupe reset --yes; troupe up -d"
 start_over
 
 given "mkdir -p $DATA/volumes/pvc-1"
@@ -144,6 +145,10 @@ check "m2 votes" ctl wait --for=condition=StoreMember machine/m2 --timeout="$(li
 switch_off; given "mv $DATA /etc/troupe/data-folders /srv"
 says "a joined master without data and record makes no CA" "--replace m2" "troupe up -d; test ! -e $DATA/pki"
 BOOTED=m1
+given "troupe down; mv /etc/troupe /disks/etc; mkdir /etc/troupe; mount --bind /disks/etc /etc/troupe; systemctl start troupe"
+given "troupe down; umount /etc/troupe"
+says "a member names the late disk of its configuration" "/etc/troupe, which is not mounted" "troupe up -d"
+given "rmdir /etc/troupe; mv /disks/etc /etc/troupe; systemctl reset-failed; systemctl start troupe"
 given "troupe down; mv /etc/troupe/machines /srv"
 says "init refuses one of two masters without its folder of machines" "--replace m1" "troupe init"
 given "troupe down; mv /etc/troupe /srv/config"
