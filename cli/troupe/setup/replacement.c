@@ -138,12 +138,13 @@ err_t replacement_drop_damaged_key(const topology_vars_t *vars, why_t *why) {
 static err_t confirm_lost_disk(const replacement_t *r, why_t *why) {
     const char *folder = data_record_find_unmounted(r->arena, r->vars);
     if (!folder) return ERR_OK;
-    return store_confirm(&(store_ops_t){0},
-                         arena_printf(r->arena,
-                                      "%s was on a disk that is NOT MOUNTED now. This machine goes "
-                                      "on without that disk and its data.",
-                                      folder),
-                         why);
+    return store_confirm(
+        &(store_ops_t){0},
+        arena_printf(r->arena,
+                     "%s was on a disk that is NOT MOUNTED there now. This machine "
+                     "goes on without that disk and its data.",
+                     folder),
+        why);
 }
 
 err_t replacement_begin(const replacement_t *r, join_answer_t *ret_answer, why_t *why) {
@@ -203,8 +204,9 @@ static void show_restore(const replacement_t *r, followed_restore_t *f, const no
         const char *state = or_empty(node_get_str(v, "state"));
         if (streq(state, OPERATION_RUNNING) || map_get(&f->shown, claim)) continue;
         map_put(&f->shown, arena_strdup(r->arena, claim), f);
-        printf("%s: %s%s\n", claim, streq(state, OPERATION_SUCCEEDED) ? "" : "FAILED: ",
-               or_empty(node_get_str(v, "message")));
+        const char *message = or_empty(node_get_str(v, "message"));
+        const char *failure = *message ? "FAILED: " : "FAILED";
+        printf("%s: %s%s\n", claim, streq(state, OPERATION_SUCCEEDED) ? "" : failure, message);
     }
     const char *waiting_for = or_empty(node_get_str(status, "waitingFor"));
     if (*waiting_for && !streq(waiting_for, f->waiting_for)) {
