@@ -40,11 +40,13 @@ const option_t store_online_options[] = {
     ASKED,
 };
 
-#define REVISION_GAP                                                              \
-    {                                                                             \
-        "revision-gap", 0, OPTION_COUNT, offsetof(store_ops_t, gap), "N",         \
-            "added to the revision where that is ahead of the clock [1000000000]" \
-    }
+#define REVISION_GAP             \
+    {"revision-gap",             \
+     0,                          \
+     OPTION_COUNT,               \
+     offsetof(store_ops_t, gap), \
+     "N",                        \
+     "added to the revision where that is ahead of the clock [1000000000]"}
 const option_t store_offline_options[] = {
     VARS_ROWS(store_ops_t, vars, VARS_NODE_HELP, NULL),
     REVISION_GAP,
@@ -130,8 +132,8 @@ err_t store_connect_to(const store_ops_t *o, const char *peer, client_t **ret_cl
     if (awaited)
         return why_set(why, ERR_UNAVAILABLE, "the start of Troupe waits, and is repeated: %s",
                        awaited);
-    if (data_record_check_stopped(&o->vars, why) || data_record_check_boot(&o->vars, why) ||
-        store_is_damaged(&o->vars, why) || lock_check_run_folder(&o->vars, why))
+    if (data_record_check_stopped(&o->vars, why) || store_is_damaged(&o->vars, why) ||
+        lock_check_run_folder(&o->vars, why))
         return ERR_UNAVAILABLE;
     const char *no_leader = streq(peer, "store") ? store_no_leader(o, &arena, NULL) : NULL;
     if (no_leader)

@@ -83,8 +83,7 @@ static void report_files(check_report_t *report, arena_t *arena, const topology_
                          bool is_set_up) {
     problems_t *out = &report->problems;
     why_t why;
-    if (data_record_check_files(t, &why) || data_record_check_boot(&t->vars, &why) ||
-        last_start_check(t->vars.data, &why))
+    if (data_record_check_files(t, &why) || last_start_check(t->vars.data, &why))
         return PROBLEMS_REPORT(out, PROBLEM_DATA_UNUSABLE, .report = why.text);
     // A role that is not set up yet has no folder of machines. Only root can read the key.
     err_t err = t->machines && is_set_up ? topology_check_machines(t, &why) : ERR_OK;

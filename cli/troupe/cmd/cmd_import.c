@@ -473,8 +473,8 @@ static err_t finish(arena_t *arena, const import_args_t *a, why_t *why) {
 // After the way back, k3s has newer objects than a store that was not reset.
 static err_t check_resumable(arena_t *arena, const import_args_t *a, why_t *why) {
     const bool has_started = !fs_is_missing(data_path(arena, a, STARTED));
-    const bool is_running = data_record_check_stopped(&a->ops.vars, NULL);
-    if (is_running || (!has_started && !former_k3s_activity(arena, false))) return ERR_OK;
+    const bool lacks_data = data_record_check_stopped(&a->ops.vars, NULL);
+    if (lacks_data || (!has_started && !former_k3s_activity(arena, false))) return ERR_OK;
     return why_set(why, ERR_CONFLICT,
                    "this machine has the cluster of an earlier import, without what k3s has got "
                    "since. To import anew, first type `troupe reset`. To go on with the "

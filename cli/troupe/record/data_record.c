@@ -1,4 +1,4 @@
-// The checks are in start_check.c.
+// The checks are in start_check.c and disk_check.c.
 #include "cli/troupe/record/data_record.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/kubelet/plan/pod_config.h"
@@ -373,12 +373,6 @@ err_t data_record_give_up_disk(const topology_vars_t *vars, const char *point, w
         has_disk |= !err;
     }
     return has_disk ? data_record_forget_counts(vars, why) : ERR_NOT_FOUND;
-}
-
-void data_record_allow_boot(const topology_vars_t *vars) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const record_files_t r = record_files_load(&arena, vars);
-    if (outer_record_is_given_up(&r)) (void)!outer_record_remove(&r, NULL);
 }
 
 err_t data_record_give_up(const topology_vars_t *vars, why_t *why) {

@@ -92,11 +92,6 @@ err_t data_record_forget_counts(const topology_vars_t *vars, why_t *why) MUST_US
 // Lets the next start go on without the missing disk at `point`, and with the outdated copies below
 // it. ERR_NOT_FOUND: no such disk is recorded.
 err_t data_record_give_up_disk(const topology_vars_t *vars, const char *point, why_t *why) MUST_USE;
-// Returns ERR_CONFLICT if the whole record was lost with such disks. A boot then starts nothing,
-// and `troupe up` founds no cluster.
-err_t data_record_check_boot(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Ends that state, before a typed command starts the unit.
-void data_record_allow_boot(const topology_vars_t *vars);
 // Lets the machine start without this data folder. The copy of the record stays in it.
 // ERR_NOT_FOUND: the configuration folder has no record of it.
 err_t data_record_give_up(const topology_vars_t *vars, why_t *why) MUST_USE;

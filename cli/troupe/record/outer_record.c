@@ -5,7 +5,8 @@
 #include <errno.h>
 #include <unistd.h>
 
-#define GIVEN_UP "# Written by troupe accept loss: a boot founds no cluster on this machine.\n"
+#define GIVEN_UP "# Written by troupe accept loss: no start founds a cluster here before a reset.\n"
+
 enum { CONFIG_FOLDER, DATA_FOLDER, FOLDERS };
 
 static const char *folder_of(const record_files_t *r, int which) {

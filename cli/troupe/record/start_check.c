@@ -1,6 +1,5 @@
 // start_check - compares a machine with its record, and explains what start_plan decides. It has
-// the checks of data_record.h.
-#include "actors/kubelet/plan/pod_config.h"
+// the checks of data_record.h, except those of disks.
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/record/outer_record.h"
@@ -12,7 +11,6 @@
 #include "runtime/base/log.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/format/shell_word.h"
-#include "runtime/io/path_probe.h"
 #include "store/aside_keys.h"
 #include "store/folder_link.h"
 #include "store/lineage.h"
@@ -29,50 +27,6 @@ typedef struct {
 } start_check_t;
 
 // ---- the view -----------------------------------------------------------------------------------
-static needed_disks_t kept_disks(const record_files_t *r) {
-    return needed_disks_parse(r->arena, record_read_text(r->arena, r->kept));
-}
-
-static err_t check_listed(arena_t *arena, const char *folder, why_t *why) {
-    const err_t err = needed_disks_check_listed("/etc/fstab", folder, why);
-    return err ? err
-               : needed_disks_check_listed("/etc/fstab", folder_link_follow(arena, folder), why);
-}
-
-// A folder of volumes that hangs does not hold up the start.
-static err_t check_listed_volumes(arena_t *arena, const char *data, why_t *why) {
-    const char *volumes = arena_printf(arena, "%s/" VOLUMES_FOLDER, data);
-    return path_probe(volumes, NULL) ? ERR_OK : check_listed(arena, volumes, why);
-}
-
-// Troupe does not make the target of a link: it might lie below the mount point of a late disk.
-static err_t check_link(arena_t *arena, const char *folder, why_t *why) {
-    const char *target = folder_link_follow(arena, folder);
-    if (streq(target, folder) || !fs_is_missing(target)) return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND,
-                   "%s is a link to a missing folder. Is its disk mounted? If that folder is lost "
-                   "or new: sudo mkdir -p %s",
-                   folder, shell_word(arena, target));
-}
-
-// Checks the disks of the folders whose names end with `suffix`.
-static err_t check_disks(const record_files_t *r, const char *suffix, why_t *why) {
-    err_t err = *suffix ? ERR_OK : outer_record_check(r, why);
-    if (!err) err = needed_disks_check(kept_disks(r), suffix, true, why);
-    if (!err) err = needed_disks_check(r->is.disks, suffix, true, why);
-    if (err || *suffix) return err;
-    // A new installation has no record in /etc, and neither has a root that each boot makes anew.
-    if (fs_is_missing(r->path)) err = check_listed(r->arena, r->vars->config, why);
-    // A missing folder may have been moved to a new disk since the last start.
-    if (!err && fs_is_missing(r->copy)) err = check_listed(r->arena, r->data, why);
-    if (!err && (fs_is_missing(r->copy) || run_counts_lack_volumes(r->data, &r->is.counts)))
-        err = check_listed_volumes(r->arena, r->data, why);
-    for (size_t i = 0; !err && i < r->is.stores_len; i++)
-        if (!offline_has_log(r->is.stores[i].dir))
-            err = check_listed(r->arena, r->is.stores[i].dir, why);
-    return err ? err : check_link(r->arena, r->data, why);
-}
-
 // The record may be behind a link to a disk that is not mounted. Returns NULL if it is not.
 static const char *find_broken_link(const record_files_t *r) {
     char *path = arena_printf(r->arena, "%s/" DATA_RECORD_FOLDER, r->vars->config);
@@ -115,13 +69,20 @@ static const char *find_former_store(const record_files_t *r, record_stores_t st
     return NULL;
 }
 
+// A store that a restore has made ends that state.
+static bool is_given_up(const record_files_t *r) {
+    return outer_record_is_given_up(r) &&
+           !offline_has_log(arena_printf(r->arena, "%s/store", r->data));
+}
+
 // Nothing is read below a mount point whose disk is missing.
 static start_check_t look(arena_t *arena, const topology_vars_t *vars, const topology_t *t) {
     start_check_t c = {.record = record_files_load(arena, vars), .topology = t};
     const record_files_t *r = &c.record;
     c.view = (start_view_t){.is_unfinished = successor_file_check_start(vars, NULL),
-                            .lacks_disk = t && check_disks(r, "", NULL),
+                            .lacks_disk = t && data_record_check_disks(r->vars, NULL),
                             .is_recorded = r->exists,
+                            .is_given_up = is_given_up(r),
                             .has_broken_link = t && find_broken_link(r)};
     if (c.view.is_unfinished || c.view.lacks_disk) return c;
     c.stores = t ? record_stores_of(arena, t) : recorded_stores(r);
@@ -187,7 +148,7 @@ static err_t decide(const start_check_t *c, why_t *why) {
     switch (plan.cause) {
     case START_CAUSE_NONE: break;
     case START_CAUSE_UNFINISHED: (void)!successor_file_check_start(r->vars, why); break;
-    case START_CAUSE_DISK: (void)!check_disks(r, "", why); break;
+    case START_CAUSE_DISK: (void)!data_record_check_disks(r->vars, why); break;
     case START_CAUSE_NEEDED_FILE: (void)!needed_files_check(c->topology, &r->is.needs, why); break;
     case START_CAUSE_OUTDATED_COPY:
         (void)!run_counts_check(r->vars->data, &r->is.counts, why);
@@ -199,6 +160,11 @@ static err_t decide(const start_check_t *c, why_t *why) {
                        "%s is a link that leads nowhere. Is its disk mounted? To go on without "
                        "that configuration, remove your link",
                        or_empty(find_broken_link(r)));
+    case START_CAUSE_GIVEN_UP:
+        return why_set(why, ERR_CONFLICT,
+                       "this machine has lost its data and its configuration. Type its line of "
+                       "`troupe join --replace`, or `sudo troupe restore FILE` if it was the only "
+                       "master. To found a new cluster instead: `troupe reset`");
     case START_CAUSE_STORE_OF_OTHER:
         return why_set(why, ERR_CONFLICT,
                        "%s has the data of another cluster than at the last start. Is the right "
@@ -282,59 +248,17 @@ err_t data_record_check_settings(const topology_t *t, why_t *why) {
     return needed_files_check(t, &r.is.needs, why);
 }
 
-err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const record_files_t r = record_files_load(&arena, vars);
-    return check_disks(&r, "", why);
-}
-
-err_t data_record_check_places(const topology_vars_t *vars, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const char *config = record_plain_path(&arena, vars->config);
-    const char *data = record_plain_path(&arena, vars->data);
-    err_t err = check_listed(&arena, config, why);
-    if (!err) err = check_listed(&arena, data, why);
-    if (!err) err = check_listed(&arena, arena_printf(&arena, "%s/store", data), why);
-    if (!err) err = check_listed_volumes(&arena, data, why);
-    if (!err) err = check_link(&arena, config, why);
-    return err ? err : check_link(&arena, data, why);
-}
-
-err_t data_record_check_boot(const topology_vars_t *vars, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const record_files_t r = record_files_load(&arena, vars);
-    if (!outer_record_is_given_up(&r)) return ERR_OK;
-    return why_set(why, ERR_CONFLICT,
-                   "this machine has lost its data and its configuration. Type its line of `troupe "
-                   "join --replace`, or `sudo troupe restore FILE` if it was the only master. To "
-                   "found a new cluster instead: `troupe reset`");
-}
-
 err_t data_record_check_counts(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
     return run_counts_check(vars->data, &r.is.counts, why);
 }
 
-err_t data_record_check_volume_disk(const topology_vars_t *vars, why_t *why) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    const record_files_t r = record_files_load(&arena, vars);
-    return check_disks(&r, "/" VOLUMES_FOLDER, why);
-}
-
-const char *data_record_find_unmounted(arena_t *arena, const topology_vars_t *vars) {
-    const record_files_t r = record_files_load(arena, vars);
-    const needed_disk_t *outer = outer_record_find_missing(&r);
-    if (outer) return outer->folder;
-    const char *kept = needed_disks_find_missing(kept_disks(&r));
-    return kept ? kept : needed_disks_find_missing(r.is.disks);
-}
-
 // The link counts also if the copy of the record is there: the configuration is behind it.
 bool data_record_start_waits(const topology_vars_t *vars) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    const start_view_t view = {.lacks_disk = check_disks(&r, "", NULL),
+    const start_view_t view = {.lacks_disk = data_record_check_disks(vars, NULL),
                                .has_broken_link = find_broken_link(&r)};
     return start_plan(&view).verdict == START_WAITS;
 }

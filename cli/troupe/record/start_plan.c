@@ -40,6 +40,7 @@ static start_plan_t check_founding(const start_view_t *view) {
 static start_plan_t check_unrecorded(const start_view_t *view) {
     const start_store_t s = view->stores_len ? view->stores[0] : (start_store_t){0};
     if (view->has_broken_link) return waits(START_CAUSE_LINK);
+    if (view->is_given_up) return refuses(START_CAUSE_GIVEN_UP, 0);
     if (s.joins && !s.has_log && view->names_others && view->lacks_ca)
         return refuses(START_CAUSE_OTHER_MASTERS, 0);
     return check_founding(view);

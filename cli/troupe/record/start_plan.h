@@ -17,6 +17,7 @@ typedef struct {
     bool is_unfinished; // a restore or a recovery must make the next start
     bool lacks_disk;
     bool is_recorded;            // the record exists, also if it is damaged
+    bool is_given_up;            // the record was on disks whose loss the user has accepted
     bool has_broken_link;        // on the way to the record
     bool lacks_ca;               // the start would make one
     bool has_data;               // the data folder is there
@@ -34,6 +35,7 @@ typedef enum {
     START_CAUSE_UNFINISHED,
     START_CAUSE_DISK,
     START_CAUSE_LINK,
+    START_CAUSE_GIVEN_UP,
     START_CAUSE_STORE_MISSING,
     START_CAUSE_STORE_OF_OTHER,
     START_CAUSE_DATA_MISSING,

@@ -440,10 +440,6 @@ static err_t check_record(const cluster_options_t *o, arena_t *arena, why_t *why
     return data_record_check_files(&topology, why);
 }
 
-static bool founds_builtin(const cluster_options_t *o, arena_t *arena) {
-    return *o->topology == '@' && !offline_has_log(arena_printf(arena, "%s/store", o->vars.data));
-}
-
 // A topology that was written by hand may name its store and its keys in another way.
 static err_t check_node(const cluster_options_t *o, arena_t *arena, why_t *why) {
     const bool needs_name = *o->topology == '@'
@@ -502,7 +498,6 @@ err_t cluster_start(cluster_options_t *o, char **argv, why_t *why) {
     if (!e) e = data_choice_check_copy(&o->vars, why);
     if (!e) e = twin_mark_check(o->vars.data, why);
     if (!e) e = check_record(o, &arena, why);
-    if (!e && (is_unit || founds_builtin(o, &arena))) e = data_record_check_boot(&o->vars, why);
     if (!e && lacked_disk) e = refuse_new_disk(&named, why);
     if (!e) e = check_node(o, &arena, why);
     if (!e) e = take_shared_settings(o, &arena, why);

@@ -2,7 +2,6 @@
 #include "cli/troupe/boot/start_wait.h"
 #include "cli/troupe/check/config_check.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/record/data_record.h"
 #include "cli/troupe/settings/settings.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
@@ -21,7 +20,6 @@ enum {
 // As cluster_start does in the background: not to serve is an error only with `wait_s`.
 static err_t start_unit(arena_t *arena, const cluster_options_t *o, why_t *why) {
     start_wait_forget(&o->vars); // a person is waiting, so the first pause must be short
-    data_record_allow_boot(&o->vars);
     err_t err = unit_start(why);
     if (err && !geteuid()) start_wait_forget(&o->vars);
     if (err || unit_await_serving(o->wait_s ? o->wait_s : UP_WAIT_S)) return err;

@@ -78,7 +78,7 @@ switch_off; given "umount /etc/troupe $DATA; systemctl enable troupe; troupe acc
 says "a boot founds no cluster after both folders were given up" "join --replace" \
     "systemctl reset-failed; systemctl start troupe || systemctl show troupe -p StatusText; journalctl -u troupe -n 20"
 check "... and leaves the data folder without a store" typed "troupe down; test ! -e $DATA/store"
-for command in status check "up -d"; do says "... and $command names the cures" "join --replace" "troupe $command"; done
+for command in status check "up -d" init import; do says "... and $command names the cures" "join --replace" "troupe $command"; done
 check "... until a reset" typed "test ! -e $DATA/store; troupe reset --yes; troupe up -d"
 start_over
 
@@ -138,7 +138,13 @@ says "a replacement asks for a disk of fstab first" "not mounted" "troupe join $
 given ": > /etc/fstab; mkdir -p $DATA /disks/old /disks/new; mount --bind /disks/old $DATA; troupe join $line"
 switch_off; given "umount $DATA; mount --bind /disks/new $DATA"
 check "a worker with a new disk needs its advice once" typed "troupe accept loss $DATA; troupe up -d"
-given "troupe down; troupe reset --yes --delete-data; umount $DATA"
+given "troupe down; cp -a /etc/troupe /disks/etc; rm -r /etc/troupe/*; mount --bind /disks/etc /etc/troupe; troupe up -d"
+switch_off; given "umount /etc/troupe $DATA; troupe accept loss /etc/troupe; troupe accept loss $DATA"
+says "a worker that has given up both disks does not join as a new one" "join --replace" "troupe join $line"
+mkdir "$WORK/m2/system$DATA/images"; cp "$here/build/images/pause.tar" "$WORK/m2/system$DATA/images" # the line waits for a ready node
+replacement=$(BOOTED=m1 typed "troupe token create --replace m2" | replace_line m2)
+check "... and its line replaces it" until_true 30 typed "troupe join $replacement"
+given "troupe down; troupe reset --yes --delete-data"
 BOOTED=m1 given "troupectl delete machine m2"
 given "troupe join $line --master"
 check "m2 votes" ctl wait --for=condition=StoreMember machine/m2 --timeout="$(limit_s 30)s"

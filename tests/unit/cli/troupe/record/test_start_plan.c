@@ -2,7 +2,7 @@
 #include "cli/troupe/record/start_plan.h"
 #include "support/leaks.h"
 
-enum { VIEW_BITS = 15 };
+enum { VIEW_BITS = 16 };
 
 static bool next_bit(unsigned *bits) {
     const bool bit = *bits & 1;
@@ -16,7 +16,8 @@ static start_view_t view_of(unsigned bits, start_store_t *store) {
                                      &v.has_broken_link,  &v.has_data,          &v.has_former_store,
                                      &v.is_outdated_copy, &v.lacks_needed_file, &store->is_recorded,
                                      &store->has_log,     &store->is_marked,    &store->is_of_other,
-                                     &store->joins,       &store->has_peers,    &v.names_others};
+                                     &store->joins,       &store->has_peers,    &v.names_others,
+                                     &v.is_given_up};
     for (size_t i = 0; i < VIEW_BITS; i++) *fields[i] = next_bit(&bits);
     return v;
 }
@@ -33,6 +34,7 @@ Test(start_plan, what_is_missing_founds_nothing)
         if (plan.verdict == START_GOES) is_right &= !v.is_unfinished && !v.lacks_disk;
         const bool founds = !s.has_log && !s.is_marked && !s.joins && !s.has_peers;
         if (plan.verdict == START_GOES) is_right &= !(founds && v.names_others);
+        if (plan.verdict == START_GOES) is_right &= v.is_recorded || !v.is_given_up;
         if (plan.cause == START_CAUSE_OTHER_MASTERS) is_right &= founds && v.names_others;
         if (plan.verdict == START_GOES && v.is_recorded) {
             is_right &= !v.is_outdated_copy && !v.lacks_needed_file &&
