@@ -59,8 +59,8 @@ static err_t check_unrecorded(const record_files_t *r, why_t *why) {
 err_t data_record_check_disks(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const record_files_t r = record_files_load(&arena, vars);
-    err_t err = outer_record_check(&r, why);
-    if (!err) err = check_recorded(&r, "", why);
+    err_t err = check_recorded(&r, "", why);
+    if (!err) err = outer_record_check(&r, why);
     return err ? err : check_unrecorded(&r, why);
 }
 

@@ -51,11 +51,12 @@ void outer_record_write(const record_files_t *r) {
     for (int which = 0; which < FOLDERS; which++) (void)!save(r, which, disks, NULL);
 }
 
-// A record has the data's disks itself, and may have been copied to a new disk. But it may also be
-// an outdated copy below the mount point of the configuration.
+// A record may have been copied to a new disk, or may be of a later data folder. But it may also be
+// an outdated copy below a mount point.
 static bool is_awaited(const record_files_t *r, const needed_disk_t *disk) {
-    if (r->exists && !streq(disk->folder, folder_of(r, CONFIG_FOLDER))) return false;
-    return !is_same_mount(r, disk) && (!r->exists || is_unmounted(*disk));
+    const bool is_in_use =
+        streq(disk->folder, folder_of(r, CONFIG_FOLDER)) || streq(disk->folder, r->data);
+    return !is_same_mount(r, disk) && (!r->exists || (is_in_use && is_unmounted(*disk)));
 }
 
 const needed_disk_t *outer_record_find_missing(const record_files_t *r) {
@@ -70,15 +71,16 @@ const needed_disk_t *outer_record_find_missing(const record_files_t *r) {
 err_t outer_record_check(const record_files_t *r, why_t *why) {
     const needed_disk_t *disk = outer_record_find_missing(r);
     if (!disk) return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND,
-                   "%s was on a disk at %s, which is not mounted. %s. If it is lost, correct "
-                   "/etc/fstab, and type: sudo troupe accept loss %s",
-                   disk->folder, disk->point,
-                   is_unmounted(*disk)
-                       ? "Mount it"
-                       : "Another disk or folder is there. Mount the right one, and "
-                         "repeat its bind mounts",
-                   shell_word(r->arena, disk->point));
+    const char *state =
+        is_unmounted(*disk)
+            ? ", which is not mounted. Mount it"
+            : ". Another disk or folder is there, and the right one is not mounted. "
+              "Mount it, and repeat its bind mounts";
+    return why_set(
+        why, ERR_NOT_FOUND,
+        "%s was on a disk at %s%s. If it is lost, correct /etc/fstab, and use the files "
+        "that are there now, which may be outdated or missing: sudo troupe accept loss %s",
+        disk->folder, disk->point, state, shell_word(r->arena, disk->point));
 }
 
 err_t outer_record_give_up(const record_files_t *r, const char *point, why_t *why) {

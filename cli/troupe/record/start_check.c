@@ -130,8 +130,10 @@ static err_t explain_missing_store(const start_check_t *c, const char *dir, why_
 static err_t explain_missing_data(const record_files_t *r, why_t *why) {
     const bool has_other_name = r->is.node && !streq(r->is.node, or_empty(r->vars->node));
     return why_set(why, ERR_NOT_FOUND,
-                   "%s had this machine's data, and is missing or empty. Is its disk mounted? To "
-                   "start without them, and without its volumes: sudo troupe accept loss %s%s%s",
+                   "%s had this machine's data, and is missing or empty. Is its disk mounted? If "
+                   "they are lost, a member's line of `troupe join --replace` fetches its volumes "
+                   "from the backup. To start without them, and without its volumes: sudo troupe "
+                   "accept loss %s%s%s",
                    r->vars->data, shell_word(r->arena, r->data),
                    has_other_name ? "; then start with --node " : "",
                    has_other_name ? r->is.node : "");

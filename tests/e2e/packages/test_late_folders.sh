@@ -82,6 +82,12 @@ for command in status check "up -d" init import; do says "... and $command names
 check "... until a reset" typed "test ! -e $DATA/store; troupe reset --yes; troupe up -d"
 start_over
 
+found; switch_off
+given "cp -a /etc/troupe /disks/etc; cp -a $DATA /disks/data; mount --bind /disks/etc /etc/troupe; mount --bind /disks/data $DATA; troupe up -d"
+switch_off; given "umount /etc/troupe $DATA; troupe accept loss /etc/troupe"
+says "the former data below a mount point do not end the wait for its disk" "$DATA, which is not mounted" "troupe up -d"
+given "troupe down"; start_over
+
 given "mkdir -p $DATA/volumes/pvc-1"
 found; switch_off
 given "mv $DATA/volumes /disks/volumes; mkdir $DATA/volumes"; list_disk $DATA/volumes
@@ -137,6 +143,8 @@ list_disk $DATA
 says "a replacement asks for a disk of fstab first" "not mounted" "troupe join $line --master --replace m2"
 given ": > /etc/fstab; mkdir -p $DATA /disks/old /disks/new; mount --bind /disks/old $DATA; troupe join $line"
 switch_off; given "umount $DATA; mount --bind /disks/new $DATA"
+says "a worker with a new disk names its line" "join --replace" "troupe up -d"
+given "troupe down"
 check "a worker with a new disk needs its advice once" typed "troupe accept loss $DATA; troupe up -d"
 given "troupe down; cp -a /etc/troupe /disks/etc; rm -r /etc/troupe/*; mount --bind /disks/etc /etc/troupe; troupe up -d"
 switch_off; given "umount /etc/troupe $DATA; troupe accept loss /etc/troupe; troupe accept loss $DATA"
