@@ -17,6 +17,7 @@
 #include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/log.h"
 #include "runtime/crypto/pki.h"
 #include <unistd.h>
 
@@ -64,7 +65,9 @@ static err_t check_key(const topology_vars_t *vars, why_t *why) {
 // This command writes only its own file, so the master would never reach a leader.
 static err_t check_members(const topology_vars_t *vars, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
+    const log_level_t level = log_level(); // a query lowers it, and warnings of settings follow
     const size_t voters = store_count_voters(&(store_ops_t){.vars = *vars}, &arena);
+    log_set_level(level);
     topology_t topology;
     if (voters <= 1 || topology_load(&arena, "@cluster-master", vars, &topology, NULL))
         return ERR_OK;
