@@ -114,7 +114,7 @@ soon "the cluster has the class" is '^troupe.io/ingress$' ctl get ingressclass t
 ingress foreign "ingressClassName: other, rules: [$(rule foreign)]"
 ip netns exec "$LAB-m1" python3 "$PEER" serve "$IP" 443 > "$WORK/squatter.out" 2>&1 &
 squatter=$!; JOBS+=($!)
-await 15 is :443 on m1 ss -ltn
+await 15 is "$IP:443 " on m1 ss -ltn
 check "an Ingress of another class starts nothing" has_none w1
 ingress main "tls: [{hosts: [secure.test], secretName: site}, {hosts: ['*.wild.test'], secretName: wild}], rules: [
     $(rule exact "$(path Exact /foo a; path Exact /slash/ b)")
