@@ -26,6 +26,7 @@ guest_shut_down() {
     guest_power_cut "$1"
 }
 guest_reboot() { guest_shut_down "$1"; guest_boot "$1"; }
+pair_set_clocks() { local name; for name in w1 w2; do use_guest "$name"; vm_set_clock; done; }
 pair_done() { # EXIT-CODE
     local name
     for name in w1 w2; do
@@ -76,7 +77,7 @@ pair_new() { # [OPTION…] of troupe init
     CTL_HOST=m1
     lab_kubelet m1
     line=$(cluster m1 init "$@" | join_line)
-    for name in w1 w2; do vm_needs "$name joins" guest "$name" "troupe join $line && sync"; done
+    for name in w1 w2; do pair_set_clocks; vm_needs "$name joins" guest "$name" "troupe join $line && sync"; done
     vm_needs "both workers offer DRBD" settles offer_drbd
 }
 ctl() { ctl_on m1 "$@"; }

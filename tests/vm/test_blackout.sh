@@ -24,6 +24,7 @@ vm_install
 vm "echo nameserver $NET.1 > /etc/resolv.conf"
 host_add m1 12; images || exit 1; lab_kubelet m1; lab_long_timeouts m1
 export CTL_HOST=m1
+vm_set_clock
 vm_needs "the worker joins" vm "troupe join $(cluster m1 init | join_line) && sync"
 ctl create -f - > /dev/null << 'Y'
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}}
@@ -48,10 +49,9 @@ host_power_on m1
 check "the master starts" cluster m1 up -d
 check "the node is Ready at its address" until_true 600 is_back "$(vm 'cat /proc/sys/kernel/random/boot_id')"
 check "the volume is served before the clock is set" until_true 600 serves_row "$VM_IP"
-vm "date -s @$EPOCHSECONDS" > /dev/null
+vm_set_clock
 check "Troupe notices the time" vm_until "grep 'the clock has jumped' /var/lib/troupe/troupe.log"
-# The machine's clock counts instructions, so it falls behind on a busy computer.
-has_no_problem() { vm "date -s @$EPOCHSECONDS" && status; }
+has_no_problem() { vm_set_clock && status; }
 check "status has no problem" until_true 180 has_no_problem
 check "the master reaches the pod" until_true 600 serves_row "${IP_OF[m1]}"
 check_same "the worker has stored no other choice" "$chosen" "$(vm 'cat /var/lib/troupe/last-start.yaml')"

@@ -36,10 +36,12 @@ strip -o "$WORK/vm/files/old/troupe" "$OLD/troupe"
 pair_boot
 for name in w1 w2; do guest $name 'cp /old/troupe /usr/bin' > /dev/null; done
 line=$(guest w1 'troupe init --workload --timeouts patient' | join_line)
+pair_set_clocks
 vm_needs "a second master joins" guest w2 "troupe join $line --master --workload"
 vm_needs "it votes" settles has_voters 2
 host_add v 11
 BIN=$OLD
+pair_set_clocks
 vm_needs "a witness joins" eval "cluster v join $line --witness"
 vm_needs "it votes, too" settles has_voters 3
 guest w1 'troupe user admin 2> /dev/null' > "$WORK/admin.cluster"

@@ -84,6 +84,8 @@ vm() { # COMMAND
 }
 # Waits in the machine, by its clock.
 vm_until() { vm "until_true ${*@Q}"; } # COMMAND
+# The machine's clock falls behind on a busy computer, and `troupe join` refuses one that differs by minutes.
+vm_set_clock() { vm "date -s @$EPOCHSECONDS" > /dev/null; }
 ctl() { vm "troupectl ${*@Q}"; }
 
 vm_power_cut() {
