@@ -57,11 +57,13 @@ has_token() { ctl get secret t -o 'jsonpath={.data.token}' | grep .; }
 check "a Secret that a webhook checks gets its token" until_true 30 has_token
 
 # In a pod.
-host_service hook "python3, $WORK/webhook_server.py, '8443', $WORK/hook.crt, $WORK/hook.key" | ctl apply -f - > /dev/null
+host_service hook "python3, $WORK/webhook_server.py, '8443', $WORK/hook.crt, $WORK/hook.key" > "$WORK/hook.yaml"
+sed -n '/^kind: Service$/,$p' "$WORK/hook.yaml" | ctl apply -f - > /dev/null
 configuration ValidatingWebhookConfiguration check 'service: {namespace: default, name: hook, path: /check}' | ctl apply -f - > /dev/null
 check_text "a webhook without a ready pod refuses what it should see" \
     'failed calling webhook "check.example.com": failed to call webhook: .*no endpoints available for service "hook"' \
     "$(ctl create configmap early 2>&1)"
+ctl apply -f - < "$WORK/hook.yaml" > /dev/null
 check "the pod that serves the webhook is ready" ctl wait --for=condition=Ready pod/hook --timeout=60s
 makes() { ctl create configmap "$1" > /dev/null 2>&1; }
 check "what it allows is made" until_true 10 makes second
