@@ -5,7 +5,7 @@
 # The pod db-0 writes numbered rows to SQLite. It sends each one to a ledger outside when its commit has returned.
 # Only `synchronous = extra` makes SQLite's last commit outlast a power cut. A worker has its volumes on a second disk.
 declare -A GUEST_PID GUEST_IN GUEST_OUT GUEST_IP=([w1]=$NET.21 [w2]=$NET.22)
-LEDGER=$WORK/ledger WAIT_S=$VM_LIMIT_S
+LEDGER=$WORK/ledger WAIT_S=300
 HOST_PROGRAM='/host/lib/x86_64-linux-gnu/ld-linux-x86-64.so.2 --library-path /host/lib/x86_64-linux-gnu /host/bin'
 SQLITE="$HOST_PROGRAM/sqlite3 -bail"
 
