@@ -10,7 +10,9 @@
 #include "runtime/api/selector.h"
 #include "troupe/usage.pb-c.h"
 
-enum { MEASURE_MS = 4 * 1000 };
+// A busy node may need seconds, since containerd asks one shim after the other. The answer must
+// still reach a client that waits for the default time.
+enum { MEASURE_MS = ASK_TIMEOUT_DEFAULT_MS - 2 * 1000 };
 
 typedef struct {
     const kind_t *kind;

@@ -8,7 +8,6 @@ enum {
     WINDOW_MIN_MS = 400,
     WINDOW_MAX_MS = 60 * 1000,
     WINDOW_MS = 500, // when there is no look to count from
-    CALL_MS = 3 * 1000,
 };
 
 typedef struct {
@@ -26,7 +25,8 @@ static void look(actor_t *me) {
     u->is_looking = true;
     Cri__ListContainerStatsRequest request = {.base.descriptor =
                                                   &cri__list_container_stats_request__descriptor};
-    actor_ask(me, self->runtime_address, &request.base, CALL_MS, module_tag(MODULE_USAGE, 0));
+    actor_ask(me, self->runtime_address, &request.base, KUBELET_LOOK_TIMEOUT_MS,
+              module_tag(MODULE_USAGE, 0));
 }
 
 void kubelet_on_measure(actor_t *me, const message_t *msg, const void *body) {

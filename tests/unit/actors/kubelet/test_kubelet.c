@@ -281,6 +281,36 @@ Test(kubelet, a_pod_does_not_show_the_usage_of_an_earlier_pod_with_its_name)
     bench_close(&b);
 }
 
+static void delay_statistics(bench_t *b, uint32_t delay_ms) {
+    Actor__FaultRule slow = ACTOR__FAULT_RULE__INIT;
+    slow.name = slow.type = cri__list_container_stats_response__descriptor.name;
+    slow.kind = ACTOR__FAULT_RULE__KIND__DELAY;
+    slow.from = "runtime/n1";
+    slow.to = "kubelet/n1";
+    slow.delay_ms = delay_ms;
+    sim_set_fault(b->rig->sim, &slow);
+}
+
+Test(kubelet, a_busy_node_still_reports_its_usage)
+{
+    bench_t b;
+    bench_open(&b, NULL);
+    rig_create(b.rig, POD("a", ""));
+    wait_for(&b, "Pod", "a", "status.phase", "Running");
+    delay_statistics(&b, 3500); // the first request needs two measurements
+    rig_get(b.rig, "metrics.k8s.io/v1beta1", "PodMetrics", "default", "a");
+    cr_expect_eq(b.rig->err, ERR_OK);
+
+    sim_clear_faults(b.rig->sim);
+    delay_statistics(&b, 7000);
+    rig_run(b.rig, 15 * 1000); // an autoscaler's period
+    const int64_t asked_ms = sim_now_ms(b.rig->sim);
+    rig_get(b.rig, "metrics.k8s.io/v1beta1", "PodMetrics", "default", "a");
+    cr_expect_eq(b.rig->err, ERR_OK);
+    cr_expect_geq(sim_now_ms(b.rig->sim) - asked_ms, 7000, "it has measured again");
+    bench_close(&b);
+}
+
 Test(kubelet, many_pods_run_and_go)
 {
     bench_t b;
