@@ -6,6 +6,7 @@ import { request } from 'node:http';
 import { apply, check, ctl, deployment, finish, openPage, run, sleep, startUi, until } from './browser.js';
 
 const HOSTILE = '<img src=x onerror=alert(1)></script>"\'&amp;';
+const SLIDER_STEP_MAX_MS = 310; // a thousandth of the longest history
 const work = process.env.HOME;
 const ui = await startUi();
 const page = await openPage(ui.url);
@@ -65,16 +66,20 @@ await check('without a quorum the strip shows a gap, and the page goes on', asyn
     }
     await page.sees('.summary', 'No quorum: 1 of 3');
     await page.sees('.strip .gap', /longest gap [\d.]+ s/);
+    await sleep(SLIDER_STEP_MAX_MS);
     await endFaults();
 });
 
 await check('the slider shows the past, in which nothing can be broken', async () => {
-    let place = 0;
-    await until(async () => {
-        await page.getByRole('slider').fill(String((place = (place + 17) % 999)));
-        await page.evaluate(() => new Promise(resolve => setTimeout(() => requestAnimationFrame(resolve), 60)));
-        return (await page.locator('.summary').textContent()).includes('No quorum');
+    await page.getByRole('slider').fill('999');
+    // All steps are taken in one task of the page: between two tasks the history grows, and each step means another time.
+    await page.getByRole('slider').evaluate(slider => {
+        for (let place = 998; place >= 0 && !document.querySelector('.summary').textContent.includes('No quorum'); place--) {
+            slider.value = place;
+            slider.dispatchEvent(new Event('input'));
+        }
     });
+    await page.sees('.summary', 'No quorum');
     assert.ok(await page.getByRole('button', { name: 'Kill', exact: true }).isDisabled());
     await page.sees('.notice', 'the past');
 });
