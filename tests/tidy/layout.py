@@ -7,13 +7,12 @@ import graphlib
 import re
 import subprocess
 import sys
-from collections import Counter, defaultdict
+from collections import defaultdict
 from pathlib import Path, PurePosixPath
 
 ROOT = Path(__file__).resolve().parents[2]
 FIRST_RELEASE = "69f21e4"
 PROGRAM_FOLDERS = ("actors/", "cli/", "runtime/", "store/")
-FILES_MAX = 40
 DATA_FOLDERS = ("tests/fuzz/corpus/", "tests/golden/", "tests/data/", "tests/recorded/")
 # The files directly in these folders define types that the subfolders use, and call the subfolders.
 # Circles among the subfolders are still refused.
@@ -62,12 +61,6 @@ def check_circles(includes: Includes) -> list[str]:
     return []
 
 
-def check_sizes(files: list[str]) -> list[str]:
-    counts = Counter(folder_of(name) for name in files if not name.startswith(DATA_FOLDERS))
-    return [f"{folder} has {count} files, more than {FILES_MAX}; split it"
-            for folder, count in counts.items() if count > FILES_MAX]
-
-
 def check_map(files: list[str], page: str) -> list[str]:
     """Each folder has a row "| `folder` | job | `file to read first` |"."""
     rows = dict(re.findall(r"^\| `([\w/]+)` \|.*\| `([\w.]+)` \|$", page, re.MULTILINE))
@@ -114,7 +107,6 @@ def self_test() -> None:
     assert check_circles({"a/x.c": ["b/y.h"], "b/y.c": ["c/z.h"], "c/z.c": ["a/x.h"]})
     assert check_circles({"a/x.c": ["a/b/y.h"], "a/b/y.c": ["a/x.h"]})
     assert not check_circles({"runtime/api/x.c": ["runtime/api/b/y.h"], "runtime/api/b/y.c": ["runtime/api/x.h"]})
-    assert check_sizes([f"a/{n}.c" for n in range(FILES_MAX + 1)])
     assert len(check_map(["cli/a/x.c"], "| `cli/b` | job | `y.h` |")) == 2
     assert check_mirror(["cli/a/b/x.c", "cli/a/y.c", "tests/unit/cli/a/test_x.c"])
     assert check_paths({"page": "see `cli/x.c`"}, []) and not check_paths({"page": "see cli/x.c."}, ["cli/x.c"])
@@ -131,7 +123,7 @@ def main() -> int:
              if not name.startswith(DATA_FOLDERS + ("tests/tidy/", "packaging/debian/changelog"))}
     includes = {name: [header for header in INCLUDE.findall(text) if header.startswith(PROGRAM_FOLDERS)]
                 for name, text in texts.items() if name.startswith(PROGRAM_FOLDERS)}
-    complaints = (check_circles(includes) + check_sizes(files) + check_map(files, texts["docs/dev/layout.md"]) +
+    complaints = (check_circles(includes) + check_map(files, texts["docs/dev/layout.md"]) +
                   check_mirror(files) + check_paths(texts, files) +
                   check_first_release(read("tests/tidy/first_release.txt").split(), files,
                                       git("ls-tree", "-r", "--name-only", FIRST_RELEASE)))

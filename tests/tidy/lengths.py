@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """lengths - limits the words of the manual, of each of its pages, and of each paragraph.
 
-The manual is docs/*.md and docs/reference, without the generated pages. Words are counted as by `wc -w`.
+The manual is docs/*.md and docs/reference, without the generated pages and the known issues:
+a limit there would keep faults unlisted. Words are counted as by `wc -w`.
 An item of a list and a cell of a table count as paragraphs. Rare cases belong in docs/dev/cases.
 """
 import re
@@ -35,7 +36,8 @@ def check(pages: dict[str, str]) -> list[str]:
 
 def read_pages() -> dict[str, str]:
     paths = sorted([*ROOT.glob("docs/*.md"), *ROOT.glob("docs/reference/*.md")])
-    return {str(path.relative_to(ROOT)): path.read_text(encoding="utf-8") for path in paths}
+    return {str(path.relative_to(ROOT)): path.read_text(encoding="utf-8") for path in paths
+            if path.name != "known-issues.md"}
 
 
 def self_test() -> None:
