@@ -2,7 +2,7 @@
 // TROUPE_VERSION from this file.
 #pragma once
 
-#define TROUPE_VERSION          "0.4.0"
+#define TROUPE_VERSION          "0.5.0"
 
 // The Kubernetes release whose API is served, and the one before it.
 #define KUBERNETES_MINOR        "36"
