@@ -754,7 +754,7 @@ static void follow_others(controllers_t *self) {
         if (skip) continue;
         follow(self, kind);
         open_cache(self, self->followed.len - 1,
-                   streq(kind->group, GATEWAY_API_GROUP) ? with_content : metadata_alone);
+                   gateway_api_reads(kind->group, kind->plural) ? with_content : metadata_alone);
     }
 }
 

@@ -21,16 +21,18 @@ typedef struct {
     arena_t scratch; // for the present route
     const gateway_api_view_t *view;
     gateway_api_plan_t plan;
-    map_t parents;  // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
-    map_t claims;   // a port, or a port and a hostname -> the listener that owns it
-    map_t granted;  // the claims in the ConfigMap
-    map_t hosts;    // "ID|HOST" of the routes' hostnames in plan.hosts
-    map_t grants;   // namespace -> a list of specs
-    map_t permits;  // what the grants allow, for the sources that have asked
-    map_t targets;  // "SERVICE|SECTION" -> what the policies for it share
-    map_t sections; // "SERVICE" -> the same for unknown sections; "SERVICE|PORT" -> that pointer
-    map_t found;    // name -> ingress_upstream_t
-    map_t tenants;  // namespace -> what attaching its routes has found and cost
+    map_t parents;    // "KIND NAMESPACE/NAME" -> gateway_api_parent_t
+    map_t claims;     // a port, or a port and a hostname -> the listener that owns it
+    map_t granted;    // the claims in the ConfigMap
+    map_t hosts;      // "ID|HOST" of the routes' hostnames in plan.hosts
+    map_t grants;     // namespace -> a list of specs
+    map_t permits;    // what the grants allow, for the sources that have asked
+    map_t targets;    // "SERVICE|SECTION" -> what the policies for it share
+    map_t sections;   // "SERVICE" -> the same for unknown sections; "SERVICE|PORT" -> that pointer
+    map_t found;      // name -> ingress_upstream_t
+    map_t tenants;    // namespace -> what attaching its routes has found and cost
+    map_t protected;  // "KIND NAMESPACE/NAME|SECTION" -> the access policy that names it
+    map_t selections; // "KIND NAMESPACE/|SECTION" -> the selectors of access policies
 } gateway_api_planner_t;
 
 typedef struct {
@@ -38,6 +40,10 @@ typedef struct {
     unsigned kinds;          // a bit for each kind of route
 } gateway_api_mode_info_t;
 extern const gateway_api_mode_info_t gateway_api_modes[]; // by gateway_api_mode_t
+
+#define GATEWAY_API_FENCES "~"       // the path of the fences in the table
+#define GATEWAY_API_FAIL   "|fail"   // the only action of a rule that answers 500
+#define GATEWAY_API_REFUSE "|refuse" // the same for 403
 
 // One match of a rule, with all that the rule does.
 typedef struct gateway_api_match {
@@ -57,6 +63,7 @@ typedef struct gateway_api_use {
 typedef struct {
     gateway_api_match_t *matches;
     gateway_api_use_t *uses;
+    bool has_guard; // a rule fails for what Troupe lacks, so it may have to keep clients out
 } gateway_api_rules_t;
 
 // ---- reading ------------------------------------------------------------------------------------
@@ -70,6 +77,8 @@ gateway_api_object_t *gateway_api_by_age(gateway_api_planner_t *p, gateway_api_k
 // Returns true if the reference names this kind of the core group. `fallback` is its default kind.
 bool gateway_api_names_core(const node_t *reference, const char *kind, const char *fallback);
 bool gateway_api_is_host(const char *host); // a DNS name, perhaps with "*."
+// Returns NULL if it is not a valid label selector.
+const selector_t *gateway_api_read_selector(arena_t *arena, const node_t *selector);
 
 // ---- deciding -----------------------------------------------------------------------------------
 // Sets the fault unless it is set already. Returns false.
@@ -81,6 +90,10 @@ void gateway_api_fail_share(gateway_api_planner_t *p, gateway_api_fault_t *fault
 // versions of the definitions have fields that restrict access.
 void gateway_api_check_fields(gateway_api_planner_t *p, gateway_api_fault_t *fault,
                               const char *reason, const node_t *map, const char *const *known);
+// Sets the fault and returns false if an access policy targets this listener or rule of the
+// object. `section` "" stands for the whole object.
+bool gateway_api_check_protection(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                                  const gateway_api_object_t *object, const char *section);
 // Returns the key of the object that the reference names, or NULL if no ReferenceGrant allows it.
 const char *gateway_api_resolve(gateway_api_planner_t *p, const gateway_api_object_t *from,
                                 const node_t *reference, const char *kind,
@@ -94,6 +107,7 @@ const char *gateway_api_hash(arena_t *arena, const char *text); // 16 digits of 
 
 // ---- the stages ---------------------------------------------------------------------------------
 void gateway_api_add_grants(gateway_api_planner_t *p);
+void gateway_api_add_protections(gateway_api_planner_t *p);
 void gateway_api_add_parents(gateway_api_planner_t *p);
 void gateway_api_open_listeners(gateway_api_planner_t *p);
 void gateway_api_add_policies(gateway_api_planner_t *p);
@@ -123,6 +137,12 @@ void gateway_api_accept_listeners(gateway_api_planner_t *p, gateway_api_parent_t
 // `modes` has a bit for the mode of each listener that the route is attached to.
 gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
                                            const node_t *spec, unsigned modes);
+// Makes all rules fail.
+void gateway_api_close_paths(gateway_api_rules_t *rules);
+// Returns rules that fail for the requests that no other route of the host matches. With
+// `has_guard` they fail for all requests, since another route may lead to the same pods.
+gateway_api_rules_t gateway_api_close_hosts(gateway_api_planner_t *p, gateway_api_kind_t kind,
+                                            bool has_guard);
 // Returns NULL if requests for this backendRef must fail. The route is then unresolved.
 const ingress_upstream_t *gateway_api_find_backend(gateway_api_planner_t *p,
                                                    gateway_api_result_t *route,

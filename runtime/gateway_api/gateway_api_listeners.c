@@ -1,7 +1,6 @@
 // gateway_api_listeners - decides which listener owns a port and hostname, and then which ones are
 // accepted. The first step ignores all that may refuse a listener or its parent in the second. So a
 // mistake in a Gateway closes its hosts, and never gives them to another Gateway.
-#include "runtime/api/codec/codec.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
 
 enum { CERTIFICATES_MAX = 16 }; // for each listener
@@ -21,15 +20,8 @@ gateway_api_allowed_t gateway_api_read_allowed(gateway_api_planner_t *p, const n
                                                const char *fallback) {
     const node_t *namespaces = node_get(rule, "namespaces");
     gateway_api_allowed_t allowed = {.from = gateway_api_text(namespaces, "from", fallback)};
-    text_t json = {.arena = p->arena};
-    void *message;
-    why_t why;
-    if (!node_get(namespaces, "selector")) return allowed;
-    node_write_json(node_get(namespaces, "selector"), &json);
-    if (json_read_msg(p->arena, &meta__label_selector__descriptor, json.at, json.len, true,
-                      &message, &why) ||
-        selector_from_message(p->arena, message, &allowed.selector, &why))
-        allowed.selector = NULL;
+    if (node_get(namespaces, "selector"))
+        allowed.selector = gateway_api_read_selector(p->arena, node_get(namespaces, "selector"));
     return allowed;
 }
 
@@ -134,6 +126,7 @@ static void read_settings(gateway_api_planner_t *p, gateway_api_listener_t *l, c
     static const char *const known[] = {"name", "hostname",      "port", "protocol",
                                         "tls",  "allowedRoutes", NULL};
     static const char *const of_tls[] = {"mode", "certificateRefs", "options", NULL};
+    gateway_api_check_protection(p, &l->refusal, &l->parent->object, l->name);
     gateway_api_check_fields(p, &l->refusal, "UnsupportedValue", spec, known);
     gateway_api_check_fields(p, &l->refusal, "UnsupportedValue", node_get(spec, "tls"), of_tls);
     if (l->mode == GATEWAY_API_MODE_HTTPS && !terminates(spec))

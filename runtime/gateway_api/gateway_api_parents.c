@@ -25,6 +25,7 @@ static void add_classes(gateway_api_planner_t *p) {
         if (!p->view->is_on)
             gateway_api_fail(p, &class.refusal, "Pending",
                              "the setting ingress is off; run `troupe config set ingress=on`");
+        gateway_api_check_protection(p, &class.refusal, &all[i], "");
         vec_push(&p->plan.classes, class);
     }
 }
@@ -79,6 +80,7 @@ static void add_parents(gateway_api_planner_t *p, gateway_api_kind_t kind) {
             vec_push(&p->plan.others, all[i]);
             continue;
         }
+        gateway_api_check_protection(p, &parent->refusal, &all[i], "");
         if (!gateway_api_first(parent->spec, "listeners") ||
             node_len(node_get(parent->spec, "listeners")) > GATEWAY_API_LISTENERS_MAX)
             gateway_api_fail(p, &parent->refusal, "Invalid", "it must have 1 to %d listeners",

@@ -1,4 +1,5 @@
 #include "runtime/api/check.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/str_list.h"
@@ -71,6 +72,19 @@ bool gateway_api_is_host(const char *host) {
     return dots <= GATEWAY_API_LABELS_MAX && rule_holds(rule_dns_subdomain, host + 2);
 }
 
+const selector_t *gateway_api_read_selector(arena_t *arena, const node_t *selector) {
+    text_t json = {.arena = arena};
+    const selector_t *parsed;
+    void *message;
+    why_t why;
+    node_write_json(selector, &json);
+    if (json_read_msg(arena, &meta__label_selector__descriptor, json.at, json.len, true, &message,
+                      &why) ||
+        selector_from_message(arena, message, &parsed, &why))
+        return nullptr;
+    return parsed;
+}
+
 const char *gateway_api_hash(arena_t *arena, const char *text) {
     enum { DIGITS = 16 };
     return arena_strndup(arena, csi_hash(arena, text), DIGITS);
@@ -128,7 +142,9 @@ gateway_api_parent_t *gateway_api_find_parent(gateway_api_planner_t *p, const no
 
 gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *view) {
     gateway_api_planner_t p = {.arena = arena, .view = view, .hosts.borrows_keys = true};
+    p.plan.has_unknown_hosts = view->lacks_hosts && !view->has_pool;
     gateway_api_add_grants(&p);
+    gateway_api_add_protections(&p);
     gateway_api_add_parents(&p);
     gateway_api_open_listeners(&p);
     gateway_api_add_policies(&p);
@@ -145,6 +161,8 @@ gateway_api_plan_t gateway_api_plan(arena_t *arena, const gateway_api_view_t *vi
     map_done(&p.targets);
     map_done(&p.sections);
     map_done(&p.found);
+    map_done(&p.protected);
+    map_done(&p.selections);
     return p.plan;
 }
 

@@ -9,7 +9,9 @@
 //     SITE|HOST        ID,MODE of the listener; "closed" is the mode of one that cannot serve
 //     ID|HOST          "closed": a route has this host at a listener that cannot serve
 //     ID|HOST|PATH     the rules, best first, separated by "!". "=" precedes an exact path.
-//                      The path "~" has the failing rules with a pattern, which go first
+//                      HOST is as the route names it, so a more specific one goes first.
+//                      The path "~" has the fences of failing rules. One goes before all rules of
+//                      its host, except those with a path of the length that its step `spare` names
 //
 // A rule is a list of steps: "method,GET|set,x-a,b|to,1,default_web_80". Users' text is
 // percent-encoded. actors/proxy/ingress/gateway_api.lua performs the steps.
@@ -29,9 +31,10 @@ typedef struct {
 
 typedef struct {
     gateway_api_list_t lists[GATEWAY_API_KINDS];
-    bool is_on;      // the setting `ingress`
-    bool has_pool;   // each Gateway has its own address
-    bool is_partial; // a list is missing, which may protect a backend, so all listeners are closed
+    bool is_on;       // the setting `ingress`
+    bool has_pool;    // each Gateway has its own address
+    bool is_partial;  // a list is missing, which may protect a backend, so all listeners are closed
+    bool lacks_hosts; // that list may have hostnames
     gateway_api_list_t services; // on nodes; those that are not of a Gateway may be left out
     // Keys are "NAMESPACE/NAME".
     const Core__Service *(*find_service)(void *arg, const char *key);
@@ -167,6 +170,7 @@ typedef struct gateway_api_plan {
     VEC(ingress_upstream_t) backends;
     VEC(gateway_api_row_t) rows;
     VEC(gateway_api_host_t) hosts; // only those beside the Ingresses
+    bool has_unknown_hosts; // beside the Ingresses, so these get only the hosts that they name
 } gateway_api_plan_t;
 
 // Rows, hosts, ids, keys of Secrets and backends are in the arena, but the backends borrow their

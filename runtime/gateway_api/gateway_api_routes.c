@@ -29,7 +29,13 @@ typedef struct {
     bool is_served; // at one of its places
     unsigned modes; // a bit for the mode of each listener that it is attached to
     gateway_api_rules_t rules;
+    bool is_placed; // its rules are in the table
 } gateway_api_route_t;
+
+// A route that has no room is not routed as if it did not exist, because a wider rule would get its
+// requests. It keeps its paths closed, or at least its hosts. Each stage has shares of its own.
+typedef enum { STAGE_SERVED, STAGE_CLOSED_PATHS, STAGE_CLOSED_HOSTS, STAGES } gateway_api_stage_t;
+constexpr size_t STAGE_ROW_BYTES = 8 << 10; // each later stage may add that much to a full row
 
 // What the routes of one namespace share.
 typedef struct {
@@ -174,11 +180,12 @@ static const char **read_hosts(arena_t *arena, const node_t *spec) {
     return hosts;
 }
 
+// The rules of a route that is set aside are not read, and its hosts are closed.
 static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
                        gateway_api_route_t *route) {
     const kind_t kind = gateway_api_kind(result->object.kind, "v1");
     SUSPECT_MARK(suspect_of("ingress", &kind, result->object.message));
-    if (suspect_leave_out(suspect_mark.suspect)) return;
+    const bool is_set_aside = suspect_leave_out(suspect_mark.suspect);
     const node_t *spec = gateway_api_spec(&p->scratch, &result->object);
     route->hosts = read_hosts(p->arena, spec);
     while (route->hosts && route->hosts[route->hosts_len]) route->hosts_len++;
@@ -199,7 +206,9 @@ static void read_route(gateway_api_planner_t *p, gateway_api_result_t *result,
             gateway_api_fail(p, &link->refusal, "UnsupportedValue", "a hostname is not valid");
         end = &link->next;
     }
-    if (result->links) route->rules = gateway_api_read_rules(p, result, spec, route->modes);
+    if (!result->links) return;
+    route->rules = is_set_aside ? gateway_api_close_hosts(p, result->object.kind, true)
+                                : gateway_api_read_rules(p, result, spec, route->modes);
 }
 
 static share_item_t costs_of(const gateway_api_object_t *object, const gateway_api_route_t *route) {
@@ -225,7 +234,8 @@ static share_item_t costs_of(const gateway_api_object_t *object, const gateway_a
 typedef struct {
     const char *key;
     const gateway_api_match_t *match;
-    size_t order; // by the age of the route, then by the position in it
+    const gateway_api_route_t *route; // older routes have lower addresses
+    size_t order;                     // by the position in the route
 } gateway_api_candidate_t;
 typedef VEC(gateway_api_candidate_t) gateway_api_candidates_t;
 
@@ -234,17 +244,25 @@ static int candidate_order(const void *left, const void *right) {
     int order = strcmp(a->key, b->key);
     if (order) return order;
     if (a->match->rank != b->match->rank) return a->match->rank > b->match->rank ? -1 : 1;
+    if (a->route != b->route) return a->route < b->route ? -1 : 1;
     return a->order < b->order ? -1 : 1;
 }
 
+// The specification orders routes by their own hostnames, however narrow that of the listener is.
+// Other controllers order by the shared one, so a fence stands there.
 static void add_matches(gateway_api_planner_t *p, const gateway_api_route_t *route,
-                        const gateway_api_listener_t *l, const char *host,
+                        const gateway_api_listener_t *l, const char *own_host,
                         gateway_api_candidates_t *all) {
-    for (const gateway_api_match_t *m = route->rules.matches; host && m; m = m->next) {
+    const char *shared = shared_host(l, own_host);
+    for (const gateway_api_match_t *m = route->rules.matches; shared && m; m = m->next) {
         if (m->is_terminated != (l->mode == GATEWAY_API_MODE_TERMINATE)) continue;
-        const gateway_api_candidate_t one = {.key = arena_printf(p->arena, "%s|%s|%s", l->id, host,
+        const bool is_shared =
+            l->mode == GATEWAY_API_MODE_TCP || streq(m->path, GATEWAY_API_FENCES);
+        const gateway_api_candidate_t one = {.key = arena_printf(p->arena, "%s|%s|%s", l->id,
+                                                                 is_shared ? shared : own_host,
                                                                  m->path),
                                              .match = m,
+                                             .route = route,
                                              .order = all->len};
         vec_push(all, one);
     }
@@ -258,16 +276,16 @@ static size_t *row_bytes(gateway_api_planner_t *p, map_t *sizes, const char *key
 
 // Returns false, and adds nothing, if a row would grow too long.
 static bool add_candidates(gateway_api_planner_t *p, const gateway_api_route_t *route,
-                           gateway_api_candidates_t *all, map_t *sizes) {
+                           gateway_api_candidates_t *all, map_t *sizes, size_t row_max_bytes) {
     const size_t first = all->len;
     bool fits = true;
     for (const gateway_api_place_t *place = route->places; place; place = place->next)
         for (const char **host = route->hosts; *host && gateway_api_serves(place->listener); host++)
-            add_matches(p, route, place->listener, shared_host(place->listener, *host), all);
+            add_matches(p, route, place->listener, *host, all);
     for (size_t i = first; i < all->len; i++) {
         size_t *bytes = row_bytes(p, sizes, all->at[i].key);
         *bytes += all->at[i].match->bytes;
-        fits &= *bytes <= ROW_MAX_BYTES;
+        fits &= *bytes <= row_max_bytes;
     }
     for (; !fits && all->len > first; all->len--) {
         const gateway_api_candidate_t *last = &all->at[all->len - 1];
@@ -317,32 +335,63 @@ static void add_backends(gateway_api_planner_t *p, const map_t *backends) {
     free(names);
 }
 
+typedef struct {
+    gateway_api_route_t *routes; // as many as the plan has, in the same order
+    gateway_api_candidates_t candidates;
+    map_t backends, sizes;
+} gateway_api_table_t;
+
+static void place_routes(gateway_api_planner_t *p, gateway_api_table_t *table,
+                         gateway_api_stage_t stage) {
+    const size_t len = p->plan.routes.len;
+    CLEANUP(arena_done) arena_t own = {};
+    share_item_t *items = ARENA_ARRAY(&own, share_item_t, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        const gateway_api_object_t *object = &p->plan.routes.at[i].object;
+        gateway_api_route_t *route = &table->routes[i];
+        items[i] = shares_item_of(object_meta_read(object->message));
+        if (route->is_placed) continue;
+        if (stage == STAGE_CLOSED_PATHS) gateway_api_close_paths(&route->rules);
+        if (stage == STAGE_CLOSED_HOSTS)
+            route->rules = gateway_api_close_hosts(p, object->kind, route->rules.has_guard);
+        items[i] = costs_of(object, route);
+    }
+    shares_divide(items, len, limits, COSTS);
+    for (size_t i = 0; i < len; i++) {
+        gateway_api_result_t *result = &p->plan.routes.at[i];
+        gateway_api_route_t *route = &table->routes[i];
+        if (route->is_placed) continue;
+        route->is_placed =
+            !items[i].exceeded && add_candidates(p, route, &table->candidates, &table->sizes,
+                                                 ROW_MAX_BYTES + stage * STAGE_ROW_BYTES);
+        if (route->is_placed)
+            use_route(p, route, result->object.ns, &table->backends);
+        else if (items[i].exceeded)
+            gateway_api_fail_share(p, &result->refusal, &items[i]);
+        else
+            gateway_api_fail(p, &result->refusal, "TooManyRules",
+                             "the rules for one hostname and path may have at most %d KiB",
+                             ROW_MAX_BYTES >> 10);
+    }
+}
+
 void gateway_api_add_routes(gateway_api_planner_t *p) {
     size_t len;
     const gateway_api_object_t *all =
         gateway_api_by_age(p, GATEWAY_API_HTTP, GATEWAY_API_TCP, &len);
     CLEANUP(arena_done) arena_t own = {0};
-    gateway_api_route_t *routes = ARENA_ARRAY(&own, gateway_api_route_t, len + 1);
-    share_item_t *items = ARENA_ARRAY(&own, share_item_t, len + 1);
+    gateway_api_table_t table = {.routes = ARENA_ARRAY(&own, gateway_api_route_t, len + 1),
+                                 .backends.borrows_keys = true,
+                                 .sizes.borrows_keys = true};
     for (size_t i = 0; i < len; i++) {
         vec_push(&p->plan.routes, (gateway_api_result_t){.object = all[i]});
         arena_clear(&p->scratch);
-        if (p->plan.parents.len) read_route(p, &p->plan.routes.at[i], &routes[i]);
-        items[i] = costs_of(&all[i], &routes[i]);
+        if (p->plan.parents.len) read_route(p, &p->plan.routes.at[i], &table.routes[i]);
     }
-    shares_divide(items, len, limits, COSTS);
-    gateway_api_candidates_t candidates = {0};
-    CLEANUP(map_done) map_t backends = {.borrows_keys = true}, sizes = {.borrows_keys = true};
-    for (size_t i = 0; i < len; i++)
-        if (items[i].exceeded)
-            gateway_api_fail_share(p, &p->plan.routes.at[i].refusal, &items[i]);
-        else if (add_candidates(p, &routes[i], &candidates, &sizes))
-            use_route(p, &routes[i], all[i].ns, &backends);
-        else
-            gateway_api_fail(p, &p->plan.routes.at[i].refusal, "TooManyRules",
-                             "the rules for one hostname and path may have at most %d KiB",
-                             ROW_MAX_BYTES >> 10);
-    add_rows(p, &candidates);
-    add_backends(p, &backends);
-    vec_done(&candidates);
+    for (gateway_api_stage_t stage = 0; stage < STAGES; stage++) place_routes(p, &table, stage);
+    add_rows(p, &table.candidates);
+    add_backends(p, &table.backends);
+    vec_done(&table.candidates);
+    map_done(&table.backends);
+    map_done(&table.sizes);
 }

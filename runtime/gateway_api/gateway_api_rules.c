@@ -2,6 +2,9 @@
 //
 // A rule with a filter or a field that Troupe lacks answers with an error. A match that Troupe
 // lacks is dropped. If a rule has both, it fails for all requests that the match might have taken.
+// A rule that an access policy targets answers 403.
+//
+// Such a rule may guard its paths, so each of its matches also gets a fence (ingress_fence.h).
 #include "runtime/api/check.h"
 #include "runtime/api/ingress/ingress_fence.h"
 #include "runtime/base/str_list.h"
@@ -19,8 +22,10 @@ typedef struct {
     gateway_api_result_t *route;
     gateway_api_rules_t rules;
     gateway_api_match_t **end;
-    size_t number;           // the present rule; the first is 1
-    gateway_api_fault_t why; // the first thing in the route that Troupe lacks
+    size_t number;                  // the present rule; the first is 1
+    gateway_api_fault_t why;        // the first thing in the route that Troupe lacks
+    gateway_api_fault_t protection; // the first access policy for the route or one of its rules
+    const char *failure; // the action of all rules, or NULL if they are judged one by one
     bool has_served_rule;
     bool is_terminated; // as in a match
 } gateway_api_reader_t;
@@ -54,9 +59,22 @@ static bool is_printable(const char *text) {
 }
 
 static bool has_only(gateway_api_reader_t *r, const node_t *map, const char *const *known) {
+    if (!map || map->type == NODE_NULL) return true;
     if (map->type != NODE_MAP) return refuse(r, "this form of it", "");
     for (const node_t *field = map->first; field; field = field->next)
         if (!str_list_ended_has(known, field->key)) return refuse(r, "the field ", field->key);
+    return true;
+}
+
+#define FIELDS(...) ((const char *const[]){__VA_ARGS__, nullptr})
+
+// A list of another form would be read as empty.
+static bool has_lists(gateway_api_reader_t *r, const node_t *map, const char *const *keys) {
+    for (; *keys; keys++) {
+        const node_t *list = node_get(map, *keys);
+        if (list && list->type != NODE_LIST && list->type != NODE_NULL)
+            return refuse(r, "this form of ", *keys);
+    }
     return true;
 }
 
@@ -78,18 +96,21 @@ static bool add_header(gateway_api_reader_t *r, text_t *steps, const char *step,
 
 static bool add_headers(gateway_api_reader_t *r, text_t *steps, const node_t *filter,
                         const char *const names[static 3]) {
-    bool is_valid = true;
+    const char *const *lists = FIELDS("set", "add", "remove");
+    bool is_valid = has_only(r, filter, lists) && has_lists(r, filter, lists);
     GATEWAY_API_EACH(one, filter, "remove")
         is_valid &= add_header(r, steps, names[2], one->type == NODE_STRING ? one->text : "", NULL);
     for (size_t i = 0; i < 2; i++)
         GATEWAY_API_EACH(one, filter, i ? "add" : "set")
-            is_valid &= add_header(r, steps, names[i], gateway_api_text(one, "name", ""),
+            is_valid &= has_only(r, one, FIELDS("name", "value")) &&
+                        add_header(r, steps, names[i], gateway_api_text(one, "name", ""),
                                    gateway_api_text(one, "value", ""));
     return is_valid;
 }
 
 static bool add_path(gateway_api_reader_t *r, text_t *steps, const node_t *path) {
     if (!path) return true;
+    if (!has_only(r, path, FIELDS("type", "replaceFullPath", "replacePrefixMatch"))) return false;
     const char *type = gateway_api_text(path, "type", "");
     bool is_full = streq(type, "ReplaceFullPath");
     const char *value = node_get_str(path, is_full ? "replaceFullPath" : "replacePrefixMatch");
@@ -116,6 +137,10 @@ static bool add_target(gateway_api_reader_t *r, text_t *steps, const node_t *fil
     const char *scheme = gateway_api_text(filter, "scheme", "");
     int64_t code = gateway_api_number(filter, "statusCode", FOUND);
     int64_t port = gateway_api_number(filter, "port", 0);
+    if (!has_only(r, filter,
+                  redirects ? FIELDS("hostname", "path", "scheme", "port", "statusCode")
+                            : FIELDS("hostname", "path")))
+        return false;
     if (*host && !rule_holds(rule_dns_subdomain, host)) return refuse(r, "the hostname ", host);
     if (*scheme && !streq(scheme, "http") && !streq(scheme, "https"))
         return refuse(r, "the scheme ", scheme);
@@ -133,6 +158,9 @@ static bool add_cors(gateway_api_reader_t *r, text_t *steps, const node_t *filte
     enum { MAX_AGE_DEFAULT_S = 5 };
     static const char *const lists[] = {"allowOrigins", "allowMethods", "allowHeaders",
                                         "exposeHeaders"};
+    if (!has_only(r, filter,
+                  FIELDS(lists[0], lists[1], lists[2], lists[3], "allowCredentials", "maxAge")))
+        return false;
     const node_t *credentials = node_get(filter, "allowCredentials");
     text_addf(steps, "|cors,%d,%lld", credentials && credentials->is_true,
               (long long)gateway_api_number(filter, "maxAge", MAX_AGE_DEFAULT_S));
@@ -152,17 +180,18 @@ static bool add_filter(gateway_api_reader_t *r, text_t *steps, const node_t *fil
     static const char *const request[] = {"set", "add", "remove"};
     static const char *const response[] = {"response_set", "response_add", "response_remove"};
     const char *type = gateway_api_text(filter, "type", "");
-    const node_t *found;
-    if (streq(type, "RequestHeaderModifier") && (found = node_get(filter, "requestHeaderModifier")))
-        return add_headers(r, steps, found, request);
-    if (streq(type, "ResponseHeaderModifier") &&
-        (found = node_get(filter, "responseHeaderModifier")))
-        return add_headers(r, steps, found, response);
-    if (streq(type, "RequestRedirect") && (found = node_get(filter, "requestRedirect")))
-        return add_target(r, steps, found, true);
-    if (streq(type, "URLRewrite") && (found = node_get(filter, "urlRewrite")))
-        return add_target(r, steps, found, false);
-    if (streq(type, "CORS") && (found = node_get(filter, "cors"))) return add_cors(r, steps, found);
+    char *key = arena_strdup(steps->arena, streq(type, "URLRewrite") ? "urlRewrite"
+                                           : streq(type, "CORS")     ? "cors"
+                                                                     : type);
+    *key = (char)tolower((unsigned char)*key);
+    const node_t *found = node_get(filter, key);
+    if (!found) return refuse(r, "the filter ", type);
+    if (!has_only(r, filter, FIELDS("type", key))) return false;
+    if (streq(type, "RequestHeaderModifier")) return add_headers(r, steps, found, request);
+    if (streq(type, "ResponseHeaderModifier")) return add_headers(r, steps, found, response);
+    if (streq(type, "RequestRedirect")) return add_target(r, steps, found, true);
+    if (streq(type, "URLRewrite")) return add_target(r, steps, found, false);
+    if (streq(type, "CORS")) return add_cors(r, steps, found);
     return refuse(r, "the filter ", type);
 }
 
@@ -188,6 +217,7 @@ static bool add_timeout(gateway_api_reader_t *r, text_t *steps, const node_t *ti
     static const char *const keys[] = {"request", "backendRequest"};
     int64_t shortest_ms = TIMEOUT_MAX_MS, ns;
     bool has_one = false;
+    if (!has_only(r, timeouts, FIELDS(keys[0], keys[1]))) return false;
     for (size_t i = 0; i < LENGTH_OF(keys); i++) {
         const char *text = node_get_str(timeouts, keys[i]);
         if (!text) continue;
@@ -216,6 +246,9 @@ static bool add_backends(gateway_api_reader_t *r, text_t *steps, const node_t *r
             gateway_api_find_backend(r->p, r->route, one, r->is_terminated);
         assert(backend || r->route->unresolved.reason);
         text_addf(steps, "|to,%d,%s", weight_of(one), backend ? backend->name : "");
+        is_valid &=
+            has_only(r, one,
+                     FIELDS("group", "kind", "namespace", "name", "port", "weight", "filters"));
         is_valid &= add_filters(r, steps, one, &(ptrdiff_t){room_bytes});
         if (!backend) continue;
         gateway_api_use_t use = {.backend = backend, .next = r->rules.uses};
@@ -236,6 +269,7 @@ static bool add_conditions(gateway_api_reader_t *r, text_t *steps, const node_t 
         char *name = arena_strdup(steps->arena, gateway_api_text(one, "name", ""));
         const char *type = gateway_api_text(one, "type", "Exact");
         for (char *c = name; is_header && *c; c++) *c = (char)tolower((unsigned char)*c);
+        is_valid &= has_only(r, one, FIELDS("type", "name", "value"));
         if (str_list_has(seen, len, name)) continue;
         if (len == CONDITIONS_MAX) return refuse(r, "so many conditions", "");
         seen[len++] = name;
@@ -292,40 +326,77 @@ static const char *grpc_path(gateway_api_reader_t *r, text_t *steps, const node_
                     arena_printf(steps->arena, "/%s/%s", service, *service ? method : ""));
 }
 
+static bool has_known_fields(gateway_api_reader_t *r, const node_t *match) {
+    if (!has_lists(r, match, FIELDS("headers", "queryParams"))) return false;
+    if (r->route->object.kind == GATEWAY_API_GRPC)
+        return has_only(r, match, FIELDS("method", "headers")) &&
+               has_only(r, node_get(match, "method"), FIELDS("type", "service", "method"));
+    return has_only(r, match, FIELDS("path", "headers", "queryParams", "method")) &&
+           has_only(r, node_get(match, "path"), FIELDS("type", "value"));
+}
+
+static void keep_match(gateway_api_reader_t *r, gateway_api_match_t match) {
+    arena_t *arena = r->p->arena;
+    match.path = arena_strdup(arena, match.path);
+    match.conditions = arena_strdup(arena, match.conditions);
+    match.bytes = strlen(match.conditions) + strlen(match.actions);
+    match.is_terminated = r->is_terminated;
+    *r->end = arena_dup(arena, &match, sizeof match);
+    r->end = &(*r->end)->next;
+}
+
 // Limits a failing match to the paths that it might have taken. It goes before all other rules of
 // its host: their paths may be longer, and lead to the same pods.
-static void add_fence(text_t *steps, const node_t *match) {
-    arena_t *arena = steps->arena;
+static void add_pattern_fence(gateway_api_reader_t *r, const node_t *match,
+                              gateway_api_match_t failing) {
+    text_t steps = {.arena = &r->p->scratch};
+    arena_t *arena = steps.arena;
     const char *value = gateway_api_text(node_get(match, "path"), "value", "");
     const char *literal = ingress_fence_start(arena, arena_printf(arena, "%s$", value));
     const char *start =
         arena_printf(arena, "%.*s", INGRESS_PATH_MAX_BYTES,
                      *literal == '/' ? ingress_normal_path(arena, literal, INGRESS_EXACT) : "/");
-    add_step(steps, "start", start, NULL);
+    add_step(&steps, "start", start, NULL);
+    text_add(&steps, failing.conditions);
+    keep_match(r, (gateway_api_match_t){.path = GATEWAY_API_FENCES,
+                                        .conditions = text_str(&steps),
+                                        .actions = failing.actions,
+                                        .rank = UINT64_MAX});
 }
 
-// `actions` NULL: the rule fails. `match` NULL: it matches all requests.
-static void add_match(gateway_api_reader_t *r, const node_t *match, const char *actions) {
-    static const char *const known[] = {"path", "headers", "queryParams", "method", NULL};
+// Keeps the other spellings of a failing match's path from the rules with shorter paths.
+static void add_path_fence(gateway_api_reader_t *r, gateway_api_match_t failing) {
+    const bool is_exact = *failing.path == '=';
+    const char *path = failing.path + is_exact;
+    const size_t spared_len = strlen(path) + is_exact;
+    if (!*path) return;
+    keep_match(r, (gateway_api_match_t){.path = GATEWAY_API_FENCES,
+                                        .conditions =
+                                            arena_printf(&r->p->scratch, "|%s,%s%s|spare,%zu",
+                                                         is_exact ? "like" : "start", path,
+                                                         failing.conditions, spared_len),
+                                        .actions = failing.actions,
+                                        .rank = spared_len});
+}
+
+// `match` NULL: it matches all requests.
+static void add_match(gateway_api_reader_t *r, const node_t *match, const char *actions,
+                      bool fails) {
     bool is_grpc = r->route->object.kind == GATEWAY_API_GRPC;
     text_t steps = {.arena = &r->p->scratch};
-    uint64_t rank = 0;
-    const char *path = (is_grpc ? grpc_path : http_path)(r, &steps, match, &rank);
-    bool is_valid = path && (!match || has_only(r, match, known));
-    is_valid &= add_conditions(r, &steps, match, true, &rank);
-    is_valid &= add_conditions(r, &steps, match, false, &rank);
-    if (!is_valid && actions) return;
-    if (!path) add_fence(&steps, match);
-    r->has_served_rule |= actions != NULL;
+    gateway_api_match_t added = {.actions = *actions ? actions : GATEWAY_API_FAIL};
+    added.path = (is_grpc ? grpc_path : http_path)(r, &steps, match, &added.rank);
+    bool is_valid = added.path && has_known_fields(r, match);
+    is_valid &= add_conditions(r, &steps, match, true, &added.rank);
+    is_valid &= add_conditions(r, &steps, match, false, &added.rank);
+    if (!is_valid && !fails) return;
+    r->has_served_rule |= !fails;
+    r->rules.has_guard |= fails;
     text_add(&steps, is_grpc ? "|grpc" : "");
-    gateway_api_match_t *added = *r->end = ARENA_NEW(r->p->arena, gateway_api_match_t);
-    added->path = arena_strdup(r->p->arena, path ? path : "~");
-    added->conditions = arena_strdup(r->p->arena, text_str(&steps));
-    added->actions = is_empty(actions) ? "|fail" : actions;
-    added->bytes = steps.len + strlen(added->actions);
-    added->rank = path ? rank : UINT64_MAX;
-    added->is_terminated = r->is_terminated;
-    r->end = &added->next;
+    added.conditions = text_str(&steps);
+    if (!added.path) return add_pattern_fence(r, match, added);
+    keep_match(r, added);
+    if (fails) add_path_fence(r, added);
 }
 
 static void add_rule(gateway_api_reader_t *r, const node_t *rule) {
@@ -335,14 +406,19 @@ static void add_rule(gateway_api_reader_t *r, const node_t *rule) {
     bool is_stream = r->route->object.kind >= GATEWAY_API_TLS;
     text_t actions = {.arena = &r->p->scratch};
     r->number++;
-    bool is_valid = !rule || has_only(r, rule, is_stream ? of_streams : known);
+    bool is_valid =
+        has_only(r, rule, is_stream ? of_streams : known) && has_lists(r, rule, FIELDS("matches"));
     ptrdiff_t room_bytes = GATEWAY_API_FILTERS_MAX_BYTES;
     is_valid &= add_filters(r, &actions, rule, &room_bytes);
     is_valid &= add_timeout(r, &actions, node_get(rule, "timeouts"));
     is_valid &= add_backends(r, &actions, rule, room_bytes);
+    const char *name = gateway_api_text(rule, "name", ""), *failure = r->failure;
+    if (*name && !gateway_api_check_protection(r->p, &r->protection, &r->route->object, name))
+        failure = GATEWAY_API_REFUSE;
+    if (!failure && !is_valid) failure = GATEWAY_API_FAIL;
     const node_t *match = is_stream ? NULL : gateway_api_first(rule, "matches");
-    const char *kept = is_valid ? arena_strdup(r->p->arena, text_str(&actions)) : NULL;
-    do add_match(r, match, kept);
+    const char *kept = failure ? failure : arena_strdup(r->p->arena, text_str(&actions));
+    do add_match(r, match, kept, failure);
     while (match && (match = match->next));
 }
 
@@ -361,8 +437,36 @@ gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api
     const unsigned terminates = 1U << GATEWAY_API_MODE_TERMINATE;
     gateway_api_reader_t r = {.p = p, .route = route};
     r.end = &r.rules.matches;
+    gateway_api_check_fields(p, &r.why, "UnsupportedValue", spec,
+                             FIELDS("parentRefs", "hostnames", "rules", "useDefaultGateways"));
+    if (r.why.reason) r.failure = GATEWAY_API_FAIL;
+    if (!gateway_api_check_protection(p, &r.protection, &route->object, ""))
+        r.failure = GATEWAY_API_REFUSE;
     if (modes != terminates) add_rules(&r, spec, false);
     if (modes & terminates) add_rules(&r, spec, true);
-    *(r.has_served_rule ? &route->partial : &route->refusal) = r.why;
+    *(r.has_served_rule ? &route->partial : &route->refusal) =
+        r.protection.reason ? r.protection : r.why;
+    return r.rules;
+}
+
+// ---- routes that are not served -----------------------------------------------------------------
+
+void gateway_api_close_paths(gateway_api_rules_t *rules) {
+    rules->uses = nullptr;
+    for (gateway_api_match_t *m = rules->matches; m; m = m->next) {
+        if (!streq(m->actions, GATEWAY_API_REFUSE)) m->actions = GATEWAY_API_FAIL;
+        m->bytes = strlen(m->conditions) + strlen(m->actions);
+    }
+}
+
+gateway_api_rules_t gateway_api_close_hosts(gateway_api_planner_t *p, gateway_api_kind_t kind,
+                                            bool has_guard) {
+    gateway_api_reader_t r = {.p = p, .rules.has_guard = has_guard};
+    const gateway_api_match_t all = {.path = "", .conditions = "", .actions = GATEWAY_API_FAIL};
+    r.end = &r.rules.matches;
+    keep_match(&r, all);
+    if (has_guard && kind < GATEWAY_API_TLS) add_pattern_fence(&r, nullptr, all);
+    r.is_terminated = true;
+    if (kind == GATEWAY_API_TLS) keep_match(&r, all);
     return r.rules;
 }

@@ -67,6 +67,14 @@ RULES(ingress_rules) = {
     RULE(MAY("watch"), GROUP(GATEWAY_API_GROUP),
          ON("gatewayclasses", "gateways", "listenersets", "referencegrants", "backendtlspolicies",
             "httproutes", "grpcroutes", "tlsroutes", "tcproutes")),
+    // The access policies of other controllers, whose targets a node closes.
+    RULE(MAY("watch"), GROUP("gateway.envoyproxy.io"),
+         ON("securitypolicies", "clienttrafficpolicies", "envoyextensionpolicies")),
+    RULE(MAY("watch"), GROUP("security.istio.io"), ON("authorizationpolicies")),
+    RULE(MAY("watch"), GROUP("kuadrant.io"), ON("authpolicies")),
+    RULE(MAY("watch"), GROUP("gateway.kgateway.dev"), ON("trafficpolicies")),
+    RULE(MAY("watch"), GROUP("agentgateway.dev"), ON("agentgatewaypolicies")),
+    RULE(MAY("watch"), GROUP("gateway.nginx.org"), ON("snippetspolicies")),
     RULE(MAY("create", "patch"), GROUP(""), ON("events")),
 };
 RULES(ingress_certificates_rules) = {

@@ -55,7 +55,7 @@ typedef struct {
 } gateway_api_write_t;
 
 static const kind_t *find_kind(controller_t *c, gateway_api_kind_t which) {
-    const kind_t *kind = scheme_by_plural(controller_scheme(c), GATEWAY_API_GROUP, "",
+    const kind_t *kind = scheme_by_plural(controller_scheme(c), gateway_api_names[which].group, "",
                                           gateway_api_names[which].plural);
     return kind ? kind_stored(kind) : NULL;
 }
@@ -80,6 +80,14 @@ static const char *taken_ports(const record_t *r) {
     return or_empty(strstr(or_empty(found->message), GATEWAY_API_TAKEN));
 }
 
+static bool is_read(const kind_t *kind, const record_t *r) {
+    if (kind != &customresourcedefinition_kind) return gateway_api_reads(kind->group, kind->plural);
+    CLEANUP(free_charp) char *name = str_dup(r->name);
+    char *group = name;
+    const char *plural = strsep(&group, ".");
+    return gateway_api_reads(or_empty(group), plural);
+}
+
 static void on_any(void *arg, const kind_t *kind, const record_t *was, const record_t *is) {
     gateway_api_controller_t *self = controller_state(arg);
     const record_t *r = is ? is : was;
@@ -88,6 +96,7 @@ static void on_any(void *arg, const kind_t *kind, const record_t *was, const rec
         self->is_defined = true;
         return controller_touch(arg, ALL);
     }
+    if (self->is_defined && is_read(kind, r)) return controller_touch(arg, ALL);
     if (self->is_defined && kind == &node_kind && !streq(taken_ports(was), taken_ports(is)))
         controller_touch(arg, ALL);
     if (!self->is_defined || (kind != &service_kind && kind != &secret_kind &&
@@ -203,7 +212,7 @@ static bool read_lists(controller_t *c, gateway_api_view_t *view) {
     informer_t *definitions = controller_informer_of(c, &customresourcedefinition_kind);
     for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
         const char *name =
-            arena_printf(arena, "%s." GATEWAY_API_GROUP, gateway_api_names[k].plural);
+            arena_printf(arena, "%s.%s", gateway_api_names[k].plural, gateway_api_names[k].group);
         if (informer_is_synced(definitions) && !informer_get(definitions, "", name)) continue;
         informer_t *cache = find_kind(c, k) ? controller_informer_of(c, find_kind(c, k)) : NULL;
         if (!cache) return false; // on_kinds follows

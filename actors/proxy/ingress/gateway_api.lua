@@ -119,10 +119,21 @@ local function header_of(r, name)
   return values and table.concat(values, ',', 0, #values)
 end
 
+-- Many servers ignore the case of a path, and the parameters of its segments: /a;b/C is /a/c.
+local function loose(path) return (path:lower():gsub(';[^/]*', ''):gsub('//+', '/')) end
+-- Such a server also reads the segment "..;" as "..", so that path may lead anywhere.
+local function may_climb(path) return path:find('/%.%.?;') end
+
 local conditions = {}
 function conditions.method(r, method) return r.txn.f:method() == method end
 function conditions.call(r, method) return r.path:match('^/[^/]+/([^/]+)$') == method end
-function conditions.start(r, start) return r.path:sub(1, #start):lower() == start:lower() end
+function conditions.start(r, start)
+  start = loose(start)
+  return may_climb(r.path) or loose(r.path):sub(1, #start) == start
+end
+function conditions.like(r, path)
+  return may_climb(r.path) or loose(r.path .. '/') == loose(path .. '/')
+end
 function conditions.header(r, name, value) return header_of(r, name) == value end
 function conditions.type(r, start) return (header_of(r, 'content-type') or ''):sub(1, #start) == start end
 function conditions.query(r, name, value)
@@ -173,6 +184,8 @@ function actions.response_remove(r, name) later(r, 'remove', name) end
 function actions.timeout(r, ms) assert(r.txn:set_var('req.timeout', tonumber(ms))) end
 function actions.grpc(r) r.failure = 503 end
 function actions.fail() end
+function actions.refuse(r) r.failure = 403 end
+function actions.spare(r, len) r.spared_len = tonumber(len) end
 function actions.pick(r, total) r.roll = math.random(tonumber(total)) end
 function actions.path(r, path) r.new_path = path end
 
@@ -276,12 +289,18 @@ local function find_rule(r, id, hosts)
   end
   for _, host in ipairs(hosts) do
     local start = id .. '|' .. host .. '|'
-    r.depth = #ends - 1
-    if try(r, start .. '~') or try(r, start .. '=' .. path) then return true end
+    local is_fenced = try(r, start .. '~')
+    if is_fenced and not r.spared_len then return true end
+    local failure = r.failure
+    r.failure, r.depth = nil, #ends - 1
+    if try(r, start .. '=' .. path) then return true end
     for i = #ends, 1, -1 do
+      if is_fenced and ends[i] < r.spared_len then break end
       r.depth = i - 1
       if try(r, start .. path:sub(1, ends[i])) then return true end
     end
+    r.failure = failure
+    if is_fenced then return true end
   end
 end
 

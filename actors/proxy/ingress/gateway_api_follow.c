@@ -1,5 +1,6 @@
 #include "actors/proxy/ingress/gateway_api_follow.h"
 #include "runtime/api/custom.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
 #include "runtime/client/load_balancer.h"
 #include "runtime/client/records.h"
@@ -31,10 +32,15 @@ void gateway_api_follow_on_service(void *arg, const record_t *was, const record_
                       (is && load_balancer_is_of_gateway(RECORD_AS(Core__Service, is)));
 }
 
+static bool is_same(const Custom__Object *a, const Custom__Object *b) {
+    return streq(a->content, b->content) && REPEATED_EQUAL(a->metadata, b->metadata, labels) &&
+           REPEATED_EQUAL(a->metadata, b->metadata, annotations);
+}
+
 static void on_object(void *arg, const record_t *was, const record_t *is) {
     ((gateway_api_follow_t *)arg)->is_dirty |=
         !was || !is || !object_is_custom(is->object) || !streq(was->uid, is->uid) ||
-        !streq(RECORD_AS(Custom__Object, was)->content, RECORD_AS(Custom__Object, is)->content);
+        !is_same(RECORD_AS(Custom__Object, was), RECORD_AS(Custom__Object, is));
 }
 
 static void on_published(void *arg, const record_t *was, const record_t *is) {
@@ -47,12 +53,19 @@ static void on_published(void *arg, const record_t *was, const record_t *is) {
 
 // ---- watching -----------------------------------------------------------------------------------
 
+// Keeps what the plan reads: the spec, the labels and one annotation.
 static ProtobufCMessage *spec_alone(arena_t *arena, const ProtobufCMessage *object) {
     ProtobufCMessage *slim = msg_new(arena, object->descriptor);
     Meta__ObjectMeta *meta = object_meta(arena, slim);
     node_t *content = custom_outline(arena, object);
-    *meta = *object_meta_read(object);
-    meta->n_managedfields = meta->n_annotations = meta->n_labels = 0;
+    const Meta__ObjectMeta *whole = object_meta_read(object);
+    *meta = *whole;
+    meta->n_managedfields = meta->n_annotations = 0;
+    for (size_t i = 0; i < whole->n_annotations; i++) {
+        if (!streq(or_empty(whole->annotations[i]->key), GATEWAY_API_KONG_PLUGINS)) continue;
+        meta->annotations = &whole->annotations[i];
+        meta->n_annotations = 1;
+    }
     node_remove(content, "status");
     custom_set_content(arena, slim, content);
     return slim;
@@ -168,6 +181,17 @@ static const char *choose_secret(void *arg, const char *slot, const char *key) {
     return former_certificates_choose(&((gateway_api_follow_t *)arg)->secrets, slot, key);
 }
 
+static bool lacks_hosts(const gateway_api_follow_t *self) {
+    static const size_t decisive[] = {GATEWAY_API_CLASSES, GATEWAY_API_GATEWAYS,
+                                      GATEWAY_API_SETS,    GATEWAY_API_HTTP,
+                                      GATEWAY_API_GRPC,    GATEWAY_API_TLS,
+                                      PUBLISHED,           NAMESPACES};
+    for (size_t i = 0; i < LENGTH_OF(decisive); i++)
+        if (self->informers[decisive[i]] && !informer_is_synced(self->informers[decisive[i]]))
+            return true;
+    return false;
+}
+
 const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
                                                   const network_settings_t *settings) {
     if (!self->informers[PUBLISHED]) self->is_dirty = false;
@@ -180,6 +204,7 @@ const gateway_api_plan_t *gateway_api_follow_plan(gateway_api_follow_t *self,
     gateway_api_view_t view = {.is_on = true,
                                .has_pool = settings->pool.len,
                                .is_partial = is_partial,
+                               .lacks_hosts = lacks_hosts(self),
                                .services = {.at = records_objects(&self->arena, balancers),
                                             .len = balancers.len},
                                .find_service = find_service,

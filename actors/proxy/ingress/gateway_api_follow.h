@@ -41,7 +41,8 @@ bool gateway_api_follow_timer(gateway_api_follow_t *self, actor_t *me, uint64_t 
 void gateway_api_follow_on_service(void *self, const record_t *was, const record_t *is);
 
 // Starts the watches, and sets `state`. A plan without one kind could open what that kind protects.
-// So if a list stays refused, the node closes all listeners, and goes on with its Ingresses.
+// So if a list stays refused, the node closes all listeners. It goes on with the Ingresses, but
+// gives them no host that may be a Gateway's.
 void gateway_api_follow_start(gateway_api_follow_t *self, actor_t *me);
 // Ends them, and frees everything. It can be started again.
 void gateway_api_follow_stop(gateway_api_follow_t *self, actor_t *me);

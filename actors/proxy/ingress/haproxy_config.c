@@ -502,6 +502,9 @@ static void add_gateway_sockets(text_t *out, const haproxy_host_t *host,
 // Clients of HTTP/2 get a GOAWAY frame instead.
 //
 // HAProxy 2.6 passes an upgrade to HTTP/2 on. The requests in that tunnel would meet no rule.
+//
+// A proxy in the pod drops the headers that `Connection` names, also those that were set here.
+// HAProxy has read "close" and "keep-alive" by now, so only "upgrade" must stay.
 static void add_listeners(text_t *out, const haproxy_host_t *host, const ingress_plan_t *plan) {
     text_add(out, "frontend ingress\n");
     add_binds(out, host, plan, &port_is_direct);
@@ -514,6 +517,9 @@ static void add_listeners(text_t *out, const haproxy_host_t *host, const ingress
     text_add(
         out,
         "  http-request del-header Upgrade if { req.hdr(upgrade) -i -m beg h2 }\n"
+        "  acl upgrades req.hdr(connection) -i -m str upgrade\n"
+        "  http-request del-header Connection unless upgrades\n"
+        "  http-request set-header Connection upgrade if upgrades\n"
         "  http-response set-header Server troupe unless { res.hdr(server) -m found }\n"
         "  http-request set-var(req.route) str(successor) if { stopping } { fc_http_major 1 }\n");
 }
@@ -554,6 +560,8 @@ static void add_lookups(text_t *out, const haproxy_host_t *host, const ingress_p
                       " !{ var(req.is_lent) -m found }\n");
     }
     for (size_t i = 0; i < LENGTH_OF(hosts); i++) {
+        if (i == 1 && plan->gateways && plan->gateways->has_unknown_hosts)
+            text_add(out, "  http-request deny deny_status 503 if !routed\n");
         if (plan->gateways && i) add_gateway_lookup(out, i == 1 ? " is_exact" : " !is_exact");
         if (has_fences)
             text_addf(out,

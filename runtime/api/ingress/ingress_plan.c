@@ -29,7 +29,10 @@ typedef struct {
     map_t services;         // key -> ingress_annotations_t
     map_t left_out_secrets; // key -> share_limit_t
     map_t share_events;     // namespace -> size_t: the warnings about such Secrets
+    imap_t closed;          // the Ingresses beyond their share
+    map_t closed_hosts;     // those of the Ingresses that are set aside
     // The Ingress that is being read:
+    bool is_closed;
     const Networking__Ingress *ingress;
     ingress_annotations_t annotations;
     map_t hosts_with_patterns;
@@ -195,7 +198,7 @@ static ingress_upstream_t choose_protocol(ingress_planner_t *p, ingress_upstream
 static ingress_upstream_t find_backend(ingress_planner_t *p,
                                        const Networking__IngressBackend *wanted) {
     const Networking__IngressServiceBackend *to = wanted ? wanted->service : NULL;
-    if (*p->annotations.protecting) return (ingress_upstream_t){0};
+    if (*p->annotations.protecting || p->is_closed) return (ingress_upstream_t){0};
     if (!is_service(p, to)) {
         warn(p, "InvalidBackend", "only a Service can be a backend");
         return (ingress_upstream_t){0};
@@ -282,7 +285,7 @@ const char *ingress_normal_path(arena_t *arena, const char *path, ingress_match_
     return normal;
 }
 
-// Fences do not count as claims: a protected path that is not served must still be refused.
+// Fences do not count as claims: a path that is not served must still be refused.
 static void add_fence(ingress_planner_t *p, const char *host, const char *start,
                       size_t pattern_len) {
     start = ingress_normal_path(p->arena, start, INGRESS_EXACT);
@@ -311,7 +314,7 @@ static void add_path(ingress_planner_t *p, const char *host,
     bool is_pattern = ingress_fence_is_pattern(text);
     bool is_left_out = strlen(text) > INGRESS_PATH_MAX_BYTES || p->claims_len >= INGRESS_CLAIMS_MAX;
     bool is_exact = streq(type, "Exact") && !is_pattern && !map_get(&p->hosts_with_patterns, host);
-    if ((is_left_out || !is_exact) && is_protected(p, path->backend))
+    if (is_left_out || (!is_exact && is_protected(p, path->backend)))
         add_fence(p, host, ingress_fence_start(p->arena, text), is_pattern ? strlen(text) : 0);
     if (strlen(text) > INGRESS_PATH_MAX_BYTES) {
         warn(p, "InvalidRule", "a path is longer than %d bytes", INGRESS_PATH_MAX_BYTES);
@@ -345,6 +348,10 @@ static void add_rules(ingress_planner_t *p) {
 
 // ---- certificates -------------------------------------------------------------------------------
 
+static const char *certificate_name(arena_t *arena, const char *host) {
+    return *host ? arena_printf(arena, "the certificate of %s", host) : "the default certificate";
+}
+
 static void add_certificate(ingress_planner_t *p, const char *host, const char *secret_key) {
     if (p->view->choose_secret) {
         const char *slot =
@@ -353,9 +360,7 @@ static void add_certificate(ingress_planner_t *p, const char *host, const char *
         if (!secret_key) return;
         secret_key = arena_strdup(p->arena, secret_key);
     }
-    const char *what =
-        *host ? arena_printf(p->arena, "the certificate of %s", host) : "the default certificate";
-    if (is_valid_host(p, host) && claim(p, what, NULL, secret_key))
+    if (is_valid_host(p, host) && claim(p, certificate_name(p->arena, host), NULL, secret_key))
         vec_push(&p->plan.certificates, ((ingress_certificate_t){host, secret_key, p->ingress}));
 }
 
@@ -392,17 +397,31 @@ static void add_tls(ingress_planner_t *p, const Networking__IngressTLS *tls) {
 static void begin(ingress_planner_t *p, const Networking__Ingress *ingress) {
     p->ingress = ingress;
     p->annotations = ingress_annotations_read(p->arena, ingress);
+    p->is_closed = imap_get(&p->closed, (uintptr_t)ingress);
     p->first_warning = p->plan.warnings.len;
     p->claims_len = 0;
 }
 
-// Only its hosts are read. They are refused, because it may have protected any of their paths.
+static void keep_certificate(ingress_planner_t *p, const char *host) {
+    if (is_valid_host(p, host)) claim(p, certificate_name(p->arena, host), nullptr, "");
+}
+
+// Only its hosts are read. They are refused for all namespaces, because it may have had or
+// protected any of their paths. No newer Ingress gets its certificates or its default backend.
 static void add_set_aside(ingress_planner_t *p) {
     const Networking__IngressSpec *spec = p->ingress->spec;
+    if (!spec->n_rules) add_default(p, "");
+    if (!spec->n_rules && spec->n_tls) keep_certificate(p, "");
     for (size_t i = 0; i < spec->n_rules; i++) {
         const char *host = or_empty(spec->rules[i]->host);
-        if (is_valid_host(p, host)) add_fence(p, host, "/", SIZE_MAX);
+        if (!is_valid_host(p, host)) continue;
+        add_fence(p, host, "/", SIZE_MAX);
+        map_put(&p->closed_hosts, host, p);
+        if (spec->n_tls) keep_certificate(p, host);
     }
+    for (size_t i = 0; i < spec->n_tls; i++)
+        for (size_t k = 0; k < spec->tls[i]->n_hosts; k++)
+            keep_certificate(p, or_empty(spec->tls[i]->hosts[k]));
 }
 
 static void add_ingress(ingress_planner_t *p, const Networking__Ingress *ingress) {
@@ -443,6 +462,7 @@ static void refuse_fenced_routes(ingress_planner_t *p) {
     ingress_fence_mark_routes(p->arena, &p->plan);
     for (size_t i = 0; i < p->plan.routes.len; i++) {
         ingress_route_t *route = &p->plan.routes.at[i];
+        if (!route->is_fenced && map_get(&p->closed_hosts, route->host)) route->backend = NULL;
         if (!route->is_fenced) continue;
         route->backend = NULL;
         if (route->ingress == warned) continue;
@@ -478,7 +498,7 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
         if (view->ingresses[i]->spec && ingress_class_serves(view->classes, view->ingresses[i]))
             vec_push(&p.plan.served, view->ingresses[i]);
     if (p.plan.served.len) qsort(p.plan.served.at, p.plan.served.len, sizeof(void *), age_order);
-    ingress_shares_divide(arena, view, &p.plan);
+    ingress_shares_divide(arena, view, &p.plan, &p.closed);
     if (view->secret_bytes)
         ingress_shares_divide_secrets(arena, view, &p.plan, &p.left_out_secrets);
     for (size_t i = 0; i < p.plan.served.len; i++) survey(&p, p.plan.served.at[i]);
@@ -486,6 +506,8 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
     add_last_default(&p);
     refuse_fenced_routes(&p);
     map_done(&p.hosts_with_patterns);
+    imap_done(&p.closed);
+    map_done(&p.closed_hosts);
     map_done(&p.claims);
     map_done(&p.backends);
     map_done(&p.found);

@@ -77,7 +77,7 @@ typedef struct {
 } ingress_view_t;
 
 typedef struct {
-    VEC(const Networking__Ingress *) served; // oldest first; without those beyond their share
+    VEC(const Networking__Ingress *) served; // oldest first; also those that are closed
     VEC(ingress_route_t) routes;
     VEC(ingress_fence_t) fences;
     VEC(ingress_upstream_t) backends;

@@ -89,7 +89,7 @@ static bool is_protecting(arena_t *arena, const ingress_view_t *view, map_t *see
 
 // Patterns widen the fences of other Ingresses on their hosts.
 static void close_namespaces(arena_t *arena, const ingress_view_t *view, const ingress_plan_t *plan,
-                             share_item_t *items) {
+                             const share_item_t *second, share_item_t *items) {
     CLEANUP(map_done) map_t protecting = {0}, closed = {0}, seen = {0};
     bool *protects = ARENA_ARRAY(arena, bool, plan->served.len);
     for (size_t i = 0; i < plan->served.len; i++) {
@@ -97,7 +97,7 @@ static void close_namespaces(arena_t *arena, const ingress_view_t *view, const i
         if (protects[i]) map_put(&protecting, items[i].namespace_name, &items[i]);
     }
     for (size_t i = 0; i < plan->served.len; i++) {
-        if (!items[i].exceeded || !map_get(&protecting, items[i].namespace_name)) continue;
+        if (!second[i].exceeded || !map_get(&protecting, items[i].namespace_name)) continue;
         if (protects[i] || ingress_annotations_read(arena, plan->served.at[i]).has_patterns)
             map_put(&closed, items[i].namespace_name, &items[i]);
     }
@@ -107,23 +107,39 @@ static void close_namespaces(arena_t *arena, const ingress_view_t *view, const i
     }
 }
 
-void ingress_shares_divide(arena_t *arena, const ingress_view_t *view, ingress_plan_t *plan) {
+// Returns an item for each of `items`. It has exceeded a limit if the Ingress has no room even for
+// its refusals.
+static share_item_t *divide_among_losers(arena_t *arena, const share_item_t *items, size_t len) {
+    share_item_t *second = arena_dup(arena, items, len * sizeof *items);
+    for (size_t i = 0; i < len; i++) {
+        if (!items[i].exceeded) memset(second[i].costs, 0, sizeof second[i].costs);
+        second[i].costs[INGRESS_COST_BACKENDS] = 0;
+        second[i].exceeded = nullptr;
+    }
+    shares_divide(second, len, ingress_limits, INGRESS_COSTS);
+    for (size_t i = 0; i < len; i++)
+        if (!items[i].exceeded) second[i].exceeded = nullptr;
+    return second;
+}
+
+void ingress_shares_divide(arena_t *arena, const ingress_view_t *view, ingress_plan_t *plan,
+                           imap_t *closed) {
     size_t len = plan->served.len, kept = 0;
     share_item_t *items = ARENA_ARRAY(arena, share_item_t, len + 1);
     for (size_t i = 0; i < len; i++) items[i] = ingress_costs_of(plan->served.at[i]);
     shares_divide(items, len, ingress_limits, INGRESS_COSTS);
     while (kept < len && !items[kept].exceeded) kept++;
     if (kept == len) return;
-    close_namespaces(arena, view, plan, items);
+    const share_item_t *second = divide_among_losers(arena, items, len);
+    close_namespaces(arena, view, plan, second, items);
     CLEANUP(map_done) map_t events = {0}; // namespace -> size_t
     kept = 0;
     for (size_t i = 0; i < len; i++) {
         const Networking__Ingress *ingress = plan->served.at[i];
         const share_limit_t *limit = items[i].exceeded;
-        if (!limit) {
-            plan->served.at[kept++] = ingress;
-            continue;
-        }
+        if (!second[i].exceeded) plan->served.at[kept++] = ingress;
+        if (!limit) continue;
+        imap_put(closed, (uintptr_t)ingress, closed);
         size_t *count = map_get(&events, items[i].namespace_name);
         if (!count) map_put(&events, items[i].namespace_name, count = ARENA_NEW(arena, size_t));
         if (++*count > SHARE_EVENTS_PER_NAMESPACE) continue;

@@ -15,10 +15,13 @@ extern const share_limit_t ingress_limits[INGRESS_COSTS];
 // The work is linear in the size of the Ingress. The numbers are upper bounds.
 share_item_t ingress_costs_of(const Networking__Ingress *ingress);
 
-// Removes the Ingresses that lose from `plan->served`, and adds warnings for them. Without a
-// protected Ingress, other routes of its namespace could lead to its pods. So if one loses, its
-// whole namespace does.
-void ingress_shares_divide(arena_t *arena, const ingress_view_t *view, ingress_plan_t *plan);
+// Adds the Ingresses that lose to `closed`, by their address, and adds warnings for them. They keep
+// their hosts and paths, and refuse the requests. That takes a second share of the same size.
+//
+// Those beyond it are removed from `plan->served`. Without a protected Ingress, other routes of its
+// namespace could lead to its pods. So if one is removed, its whole namespace is closed.
+void ingress_shares_divide(arena_t *arena, const ingress_view_t *view, ingress_plan_t *plan,
+                           imap_t *closed);
 // Fills a map from the keys of the Secrets that lose to their `const share_limit_t *`.
 void ingress_shares_divide_secrets(arena_t *arena, const ingress_view_t *view,
                                    const ingress_plan_t *plan, map_t *left_out);

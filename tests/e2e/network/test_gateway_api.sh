@@ -17,6 +17,8 @@ put() { gateway_api_object "$@" | apply; }
 to() { echo "backendRefs: [{name: echo, port: $1}]"; }
 route() { put HTTPRoute "$1" "parentRefs: [{name: ${3:-web}}], hostnames: [$1], rules: [$2]"; } # NAME RULES [GATEWAY]
 conditions() { ctl get "$1" -o jsonpath="{range .status${2:-}.conditions[*]}{.type}={.status} {.reason} {.message}{'\n'}{end}"; } # OBJECT [PATH]
+apply_login() { apply <<< '{apiVersion: gateway.envoyproxy.io/v1, kind: SecurityPolicy, metadata: {name: login},
+    spec: {targetSelectors: [{kind: HTTPRoute, matchLabels: {login: "yes"}}], basicAuth: {users: {name: people}}}}'; }
 haproxy_pid() { on w1 pgrep -nx haproxy; }
 peer() { # KIND ADDRESS HOST; it ends when the file HOST.stop exists
     from_lan python3 "$here/tests/e2e/network/ingress_peer.py" "$1" "$2" "$3" "$WORK/$3.stop" > "$WORK/$3.$1.log" 2>&1 &
@@ -41,6 +43,8 @@ data:
       listen 8001; listen 8002; listen 8443 ssl http2;
       ssl_certificate /tls/tls.crt; ssl_certificate_key /tls/tls.key;
       return 200 '$server_port $request_uri a=$http_x_a for=$http_x_forwarded_for $http_x_forwarded_proto:$http_x_forwarded_port$http_x_troupe_place$http_upgrade';
+    }
+    server { listen 8001; server_name hop; return 200 '[$http_connection]';
     }
 ---
 apiVersion: v1
@@ -182,6 +186,12 @@ sleep 1 # ages are in seconds
 put Gateway named 'gatewayClassName: troupe, listeners: [{name: a, port: 8092, protocol: HTTP, hostname: named}]'
 route named "{$(to 8001)}" named
 soon "and keeps no other Gateway from a host" '^8001 ' fetch http://named:8092/
+put HTTPRoute unnamed "parentRefs: [{name: named}], rules: [{matches: [{path: {value: /a}}], $(to 8002)}]"
+put HTTPRoute named "parentRefs: [{name: named}], hostnames: [named], rules: [{matches: [{path: {type: Exact, value: /}}], $(to 8001)}]"
+await 15 is '^8002 ' fetch http://named:8092/a
+route named "{$(to 8001)}" named
+soon "a route that names the listener's hostname goes before one without" '^8001 ' fetch http://named:8092/a
+ctl delete httproute unnamed > /dev/null
 put Gateway 'refused, namespace: poor' 'gatewayClassName: troupe, tls: {frontend: {}}, listeners: [{name: a, port: 8093, protocol: HTTP}]'
 soon "the quota applies to a refused Gateway, too" 'refused-troupe cannot be written' ctl -n poor get events
 ctl -n poor delete gateway all refused > /dev/null
@@ -243,7 +253,21 @@ for path in set add path; do check "a full request has room for /$path" is ' 200
 route guarded "{matches: [{path: {value: /admin}}], $(to 8001), filters: [{type: ExtensionRef, extensionRef: {name: password}}]}, {$(to 8001)}"
 soon "a rule with an unknown filter fails" ' 500$' fetch http://guarded/admin/x
 check "the other rule serves" is ' 200$' fetch http://guarded/
-soon "the status says so" '^PartiallyInvalid=True UnsupportedValue .*ExtensionRef' conditions httproute/guarded '.parents[0]'
+for path in 'admin;x' Admin admin.php ';x/admin' 'x/..;/admin'; do check "its fence has /$path" is ' 500$' fetch "http://guarded/$path"; done
+put HTTPRoute help "parentRefs: [{name: web}], hostnames: [guarded], rules: [{matches: [{path: {value: /admin/help}}], $(to 8001)}]"
+soon "but no longer path" ' 200$' fetch http://guarded/admin/help
+route hop "{$(to 8001)}"
+soon "a client cannot have the pod drop a header" '^\[\] 200$' fetch -H 'Connection: X-Real-IP' http://hop/
+check "also with an upgrade" is '^\[upgrade\] 200$' fetch -H 'Connection: X-Real-IP, Upgrade' -H 'Upgrade: other' http://hop/
+gateway_api_definition gateway.envoyproxy.io SecurityPolicy securitypolicies | apply
+await 15 apply_login
+ctl label httproute hop login=yes > /dev/null
+soon "an access policy of another controller closes its route" ' 403$' fetch http://hop/
+soon "and the status names it" '^Accepted=False UnsupportedProtection .*SecurityPolicy default/login' conditions httproute/hop '.parents[0]'
+check_agreement
+ctl delete securitypolicy login > /dev/null
+soon "until it is deleted" ' 200$' fetch http://hop/
+soon "the status of a failing rule says so" '^PartiallyInvalid=True UnsupportedValue .*ExtensionRef' conditions httproute/guarded '.parents[0]'
 route pattern "{matches: [{path: {type: RegularExpression, value: '/app/admin.*'}}], $(to 8001), filters: [{type: ExtensionRef}]},
     {matches: [{path: {value: /app}}, {path: {value: /}}], $(to 8001)}"
 soon "with a pattern, it fails behind a longer prefix, too" ' 500$' fetch http://pattern/app/%41dmin.php
@@ -339,7 +363,7 @@ kill "$squatter"; rm "$WORK/w1/run/ingress-port-taken"
 soon "it is served when the program has gone and the wait is ended" '^8001 ' fetch http://taken:8081/
 check "and is programmed then" until_true 30 is '^Programmed=True' conditions gateway/taken '.listeners[0]'
 
-serve_kind() { ctl patch crd tcproutes.gateway.networking.k8s.io --type=json -p "[{\"op\":\"replace\",\"path\":\"/spec/versions/0/served\",\"value\":$1}]" > /dev/null; }
+serve_kind() { ctl patch crd "${2:-tcproutes}".gateway.networking.k8s.io --type=json -p "[{\"op\":\"replace\",\"path\":\"/spec/versions/0/served\",\"value\":$1}]" > /dev/null; }
 serve_kind false
 kill_actors w1
 apply <<< '{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: meanwhile}, spec: {
@@ -348,6 +372,12 @@ check "a kind that cannot be listed stops no Ingress" until_true 30 is '^8002 ' 
 check "the hosts of Gateways are closed meanwhile" is ' 404$' fetch http://shop/
 serve_kind true
 check "and the Gateways return with it" until_true 30 is '^8001 ' fetch http://shop/
+serve_kind false httproutes
+kill_actors w1
+check "a default backend gets no host while the routes cannot be listed" until_true 30 is ' 503$' fetch http://shop/
+check "but an Ingress keeps the host that it names" is '^8002 ' fetch http://meanwhile/
+serve_kind true httproutes
+await 30 is '^8001 ' fetch http://shop/
 ctl delete ingress meanwhile > /dev/null
 
 web=$(ctl get gateway web -o jsonpath='{.spec.listeners}')

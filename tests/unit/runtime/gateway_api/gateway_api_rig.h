@@ -2,7 +2,7 @@
 //
 // The cluster has the Services web and db in each namespace, each with the ports 80 and 81. Each
 // namespace has the label team=NAME. The Secret and the ConfigMap "good" are usable. The
-// ConfigMap "roots" has 150 certificates.
+// ConfigMap "roots" has 150 certificates. An object may have one of `labels` or `annotations`.
 #pragma once
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/custom.h"
@@ -66,6 +66,20 @@ static const char *rig_find_bundle(void *arg, const char *key) {
     return has_suffix(key, "/good") ? "PEM" : pem.at;
 }
 
+static void rig_copy_metadata(arena_t *arena, const node_t *from, Meta__ObjectMeta *meta) {
+    const node_t *label = node_get(from, "labels"), *annotation = node_get(from, "annotations");
+    if (!label && !annotation) return;
+    const node_t *entry = label ? label->first : annotation->first;
+    const Meta__ObjectMeta *built =
+        build(arena, &meta__object_meta__descriptor,
+              arena_printf(arena, "%s[%s]=%s", label ? "labels" : "annotations", entry->key,
+                           entry->text));
+    meta->labels = built->labels;
+    meta->n_labels = built->n_labels;
+    meta->annotations = built->annotations;
+    meta->n_annotations = built->n_annotations;
+}
+
 // Fills in the view's lists and functions. A given `find_service` stays.
 static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_api_view_t view) {
     nodes_t all;
@@ -89,6 +103,7 @@ static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_
             meta->namespace_ = node_get_str(all.at[i], "ns");
             meta->uid = meta->name = node_get_str(all.at[i], "name");
             meta->generation = 7;
+            rig_copy_metadata(arena, all.at[i], meta);
             meta->creationtimestamp = msg_new(arena, &meta__time__descriptor);
             meta->creationtimestamp->seconds = (int64_t)i + 1;
             custom_set_content(arena, object, all.at[i]);

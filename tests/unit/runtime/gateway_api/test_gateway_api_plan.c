@@ -1,4 +1,5 @@
 // From Gateways and routes to the table, and to the reasons why something is not served.
+#include "runtime/api/suspect.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
 #include "tests/support/leaks.h"
 #include "tests/unit/runtime/gateway_api/gateway_api_rig.h"
@@ -76,7 +77,28 @@ Test(gateway_api_plan, a_route_gets_the_hosts_that_it_shares_with_a_listener)
                         ROUTE("d", "none", "hostnames: [b.c]")
                             ROUTE("d", "bad", "hostnames: ['a b']"),
                 "none NoMatchingListenerHostname\nbad UnsupportedValue\n"
-                "a|*.b.c| to,1,d_web_80_http\na|x.y.b.c| to,1,d_web_80_http\n");
+                "a|*.c| to,1,d_web_80_http\na|x.y.b.c| to,1,d_web_80_http\n");
+}
+
+// The script tries the hosts of a listener's rows from the narrowest to the widest.
+Test(gateway_api_plan, routes_keep_their_own_hostnames_at_a_narrower_listener)
+{
+#define THREE(kind)                                                                              \
+    GATEWAY_API_OBJECT(kind, "d", "any", "spec: {parentRefs: [{name: g}], rules: [{}]}")         \
+    GATEWAY_API_OBJECT(kind, "d", "wild", "spec: {parentRefs: [{name: g}], hostnames: ['*.c']}") \
+    GATEWAY_API_OBJECT(kind, "d", "exact", "spec: {parentRefs: [{name: g}], hostnames: [b.c]}")
+#define AT_B_C CLASS GATEWAY("g", LISTENER("a", "hostname: b.c"), "")
+#define CALLS  " type,application/grpc|grpc|fail\n"
+    expect_plan(AT_B_C THREE("HTTPRoute"), "a|*.c| fail\na|b.c| fail\na|| fail\n");
+    expect_plan(AT_B_C THREE("GRPCRoute"), "a|*.c|" CALLS "a|b.c|" CALLS "a||" CALLS);
+    expect_plan(CLASS GATEWAY("g",
+                              "{name: a, hostname: b.c, port: 443, protocol: TLS, tls: {mode: "
+                              "Passthrough}}",
+                              "") THREE("TLSRoute"),
+                "a|*.c| fail\na|b.c| fail\na|| fail\n");
+    // A fence stands before the routes with narrower hostnames, too.
+    expect_plan(AT_B_C ROUTE("d", "r", "rules: [{retry: {}, matches: [{path: {value: /a}}]}]"),
+                "r UnsupportedValue\na|b.c|~ start,/a|spare,2|fail\na||/a fail\n");
 }
 
 Test(gateway_api_plan, a_listener_admits_only_its_namespaces)
@@ -141,6 +163,18 @@ Test(gateway_api_plan, what_is_not_supported_fails_closed)
         RULE("filters: [{type: RequestMirror}]"),
         RULE("filters: {type: CORS}"),
         RULE("retry: {}"),
+        RULE("matches: {path: {value: /a}}"),
+        RULE("timeouts: {idle: 1s}"),
+        RULE(SET("a", "b, from: secret")),
+        RULE("filters: [{type: CORS, cors: {}, when: {}}]"),
+        RULE("filters: [{type: CORS, cors: {denyOrigins: [a]}}]"),
+        RULE("filters: [{type: URLRewrite, urlRewrite: {port: 1}}]"),
+        RULE("filters: [{type: URLRewrite, urlRewrite: {path: {type: ReplaceFullPath, "
+             "replaceFullPath: /, query: a}}}]"),
+        RULE("filters: [{type: RequestHeaderModifier, requestHeaderModifier: {keep: [a]}}]"),
+        RULE("filters: [{type: RequestHeaderModifier, requestHeaderModifier: {remove: a}}]"),
+        WEB ROUTE("d", "r", "rules: [{backendRefs: [{name: web, port: 80, tls: {}}]}]"),
+        WEB ROUTE("d", "r", "clients: [], rules: [{" TO(80) "}]"),
         RULE("timeouts: {request: soon}"),
         RULE(SET("Content-Length", "'1'")),
         RULE(SET("a", "\"b\\r\\nc: d\"")),
@@ -154,6 +188,9 @@ Test(gateway_api_plan, what_is_not_supported_fails_closed)
     expect_plan(
         RULE("matches: [{path: {type: RegularExpression, value: /a.*}}, {path: {value: /b}}]"),
         "r partly UnsupportedValue\na||/b to,1,d_web_80_http\n");
+    expect_plan(RULE("matches: [{path: {value: /a, invert: true}}]"), "r UnsupportedValue\n");
+    expect_plan(RULE("matches: [{headers: [{name: a, value: b, invert: true}]}]"),
+                "r UnsupportedValue\n");
     expect_plan(CLASS GATEWAY("g", LISTENER("a", ""), "tls: {frontend: {}}") ROUTE("d", "r", ""),
                 "g Invalid\nr NoMatchingParent\n");
     ASSERT_NO_LEAKS();
@@ -171,6 +208,22 @@ Test(gateway_api_plan, a_failing_pattern_goes_before_all_rules_of_its_host)
                 "a||/a to,1,d_web_80_http\na||~ start,/a/b|fail\n");
     expect_plan(GUARDED("b.*"),
                 "r partly UnsupportedValue\na||/a to,1,d_web_80_http\na||~ start,/|fail\n");
+}
+
+Test(gateway_api_plan, a_failing_path_has_a_fence)
+{
+    expect_plan(RULE("retry: {}, matches: [{path: {value: /a}, method: PUT},"
+                     "{path: {type: Exact, value: /b}}]"),
+                "r UnsupportedValue\na||/a method,PUT|fail\na||=/b fail\n"
+                "a||~ like,/b|spare,3|fail!start,/a|method,PUT|spare,2|fail\n");
+}
+
+Test(gateway_api_plan, a_route_that_is_set_aside_closes_its_hosts)
+{
+    suspect_load_list("ingress r 0 HTTPRoute d r");
+    expect_plan(WEB ROUTE("d", "r", "hostnames: [h], rules: [{" TO(80) "}]"),
+                "a|h| fail\na|h|~ start,/|fail\n");
+    suspect_load_list(NULL);
 }
 
 Test(gateway_api_plan, text_of_users_is_encoded)
@@ -411,11 +464,12 @@ Test(gateway_api_plan, a_route_that_makes_a_row_too_long_is_refused)
     CLEANUP(arena_done) arena_t arena = {0};
     text_t matches = {.arena = &arena};
     for (int i = 0; i < 40; i++) text_addf(&matches, "{headers: [{name: a, value: a%02000d}]},", i);
-    expect_plan(arena_printf(&arena,
-                             WEB ROUTE("d", "long", "rules: [{matches: [%s], " TO(81) "}]")
-                                 ROUTE("d", "short", "rules: [{" TO(80) "}]"),
-                             matches.at),
-                "long TooManyRules\na|| to,1,d_web_80_http\n");
+    const char *yaml =
+        arena_printf(&arena,
+                     WEB ROUTE("d", "long", "hostnames: [h], rules: [{matches: [%s], " TO(81) "}]")
+                         ROUTE("d", "short", "rules: [{" TO(80) "}]"),
+                     matches.at);
+    expect_plan(yaml, "long TooManyRules\na|h| fail\na|| to,1,d_web_80_http\n");
 }
 
 #define POLICY(name, section, validation)                                              \
@@ -468,7 +522,7 @@ Test(gateway_api_plan, a_policy_applies_to_a_tls_route_only_where_tls_ends)
                                        "spec: {parentRefs: [{name: g}], rules: [{" TO(80) "}]}")
                         POLICY("p", "", AUTHORITY("bad")),
                 "p NoValidCACertificate\np unresolved InvalidCACertificateRef\n"
-                "r unresolved UnsupportedProtocol\na|a| to,1,\nb|b| to,1,d_web_80_tcp\n");
+                "r unresolved UnsupportedProtocol\na|| to,1,\nb|| to,1,d_web_80_tcp\n");
 }
 
 Test(gateway_api_plan, a_namespace_that_needs_too_many_checks_delays_no_other)
@@ -515,9 +569,33 @@ Test(gateway_api_plan, the_namespace_that_exceeds_its_share_pays)
         text_addf(&hosts, "h%d,", i);
         text_addf(&paths, "{path: {value: /%d}},", i);
     }
-    expect_plan(arena_printf(&arena,
-                             OPEN ROUTE("e", "large", "hostnames: [%s], rules: [{matches: [%s]}]")
-                                 ROUTE("d", "small", ""),
-                             hosts.at, paths.at),
-                "large ShareExceeded\na|| fail\n");
+    const char *yaml =
+        arena_printf(&arena,
+                     OPEN ROUTE("e", "large",
+                                "hostnames: [%s], rules: [{matches: [%s], " TO(80) "}]")
+                         ROUTE("d", "small", "rules: [{" TO(80) "}]"),
+                     hosts.at, paths.at);
+    const gateway_api_view_t view = {};
+    cr_expect(has_row(yaml, view, "|| to,1,d_web_80_http"));
+    cr_expect_not(has_row(yaml, view, "e_web_80_http"));
+    cr_expect(has_row(yaml, view, "|h249| fail"), "its hosts do not go to the wider route");
+}
+
+// Each route has 30,000 matches, so the second one has room only for its refusals.
+Test(gateway_api_plan, a_route_beyond_its_share_keeps_its_paths_closed)
+{
+    CLEANUP(arena_done) arena_t arena = {0};
+    text_t hosts = {.arena = &arena}, paths = {.arena = &arena};
+    for (int i = 0; i < 200; i++) text_addf(&hosts, "h%d,", i);
+    for (int i = 0; i < 150; i++) text_addf(&paths, "{path: {value: /%d}},", i);
+    const char *yaml =
+        arena_printf(&arena,
+                     WEB ROUTE("d", "r", "hostnames: [%s], rules: [{matches: [%s], " TO(80) "}]")
+                         ROUTE("d", "s",
+                               "hostnames: [late, %s], rules: [{matches: [%s], " TO(81) "}]"),
+                     hosts.at, paths.at, hosts.at, paths.at);
+    const gateway_api_view_t view = {};
+    cr_expect(has_row(yaml, view, "|h7|/9 to,1,d_web_80_http"));
+    cr_expect(has_row(yaml, view, "|late|/9 fail"));
+    cr_expect_not(has_row(yaml, view, "|late| fail"));
 }

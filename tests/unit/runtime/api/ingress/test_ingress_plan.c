@@ -393,24 +393,26 @@ Test(ingress_plan, a_huge_ingress_is_cut_and_harms_no_other)
                                      INGRESS("a", 1, "", "rules: [" RULE("h", "%s") "]")
                                          INGRESS("b", 2, "", ROOT_OF("b")),
                                      paths.at));
-    cr_expect(
-        has_suffix(plan, "exact h/1999 d_web_80\nprefix b d_web_80\na TooLarge\na InvalidRule\n"));
+    cr_expect(strstr(plan, "exact h/1999 d_web_80\nprefix b d_web_80\nfence h/"));
+    cr_expect(strstr(plan, "fence h/2000\n"), "a path that is left out stays closed");
+    cr_expect(has_suffix(plan, "\na TooLarge\na InvalidRule\n"));
     arena_done(&arena);
 }
 
 // Each Ingress has 1,100 paths of about 1,000 bytes, so four exceed the limit.
-static const char *plan_beside_large(arena_t *arena, const char *newest, const char *its_service) {
+static const char *plan_beside_large(arena_t *arena, int count, const char *newest,
+                                     const char *its_service) {
     text_t yaml = {.arena = arena};
-    for (int n = 0; n < 4; n++) {
+    for (int n = 0; n < count; n++) {
         text_addf(&yaml,
                   "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: d, "
                   "name: large%d, annotations: {%s}}, spec: {rules: [",
-                  n, n == 3 ? newest : "");
+                  n, n == count - 1 ? newest : "");
         for (int i = 0; i < 1100; i++)
             text_addf(&yaml,
                       RULE("h%d",
                            PATH("Exact", "/%0990d", "{service: {name: %s, port: {number: 80}}}")),
-                      n, i, n == 3 ? its_service : "web");
+                      n, i, n == count - 1 ? its_service : "web");
         text_add(&yaml, "]}}\n");
     }
     text_add(&yaml, "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: "
@@ -419,20 +421,26 @@ static const char *plan_beside_large(arena_t *arena, const char *newest, const c
     return plan_of(arena, yaml.at);
 }
 
+static bool is_large_routed(const char *plan, int number, const char *backend) {
+    CLEANUP(free_charp) char *line = str_printf("exact h%d/%0990d %s\n", number, 0, backend);
+    return strstr(plan, line);
+}
+
 Test(ingress_plan, the_namespace_beyond_its_share_loses_its_newest_ingresses)
 {
     arena_t arena = {0};
-    const char *plan = plan_beside_large(&arena, "", "web");
-    cr_expect(strstr(plan, "exact h2/") && !strstr(plan, "exact h3/"));
+    const char *plan = plan_beside_large(&arena, 4, "", "web");
+    cr_expect(is_large_routed(plan, 2, "d_web_80") && is_large_routed(plan, 3, "refused"));
     cr_expect(
         has_suffix(plan, "prefix quiet e_web_80\nlarge3 ShareExceeded\nquiet InvalidBackend\n"));
-    cr_expect_str_eq(plan_beside_large(&arena, "nginx.ingress.kubernetes.io/auth-type: basic",
-                                       "web"),
-                     "prefix quiet e_web_80\nlarge0 ShareExceeded\nlarge1 ShareExceeded\n"
-                     "large2 ShareExceeded\nlarge3 ShareExceeded\nquiet InvalidBackend\n",
-                     "without its protected paths, a namespace is not served");
-    cr_expect_null(strstr(plan_beside_large(&arena, "", "guarded"), "exact h2/"),
-                   "a Service's annotation protects, too");
+    plan = plan_beside_large(&arena, 7, "", "web");
+    cr_expect(is_large_routed(plan, 2, "d_web_80") && is_large_routed(plan, 5, "refused"));
+    cr_expect_null(strstr(plan, "exact h6/"), "the refusals have a limit, too");
+    plan = plan_beside_large(&arena, 7, "nginx.ingress.kubernetes.io/auth-type: basic", "web");
+    cr_expect(is_large_routed(plan, 0, "refused") && strstr(plan, "prefix quiet e_web_80"),
+              "without its protected paths, a namespace is closed");
+    cr_expect(is_large_routed(plan_beside_large(&arena, 7, "", "guarded"), 0, "refused"),
+              "a Service's annotation protects, too");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
@@ -480,6 +488,18 @@ Test(ingress_plan, an_ingress_that_is_set_aside_closes_its_hosts)
     expect(INGRESS("a, uid: u", 1, "", "rules: [" RULE("h", PATH("Prefix", "/admin", WEB)) "]")
                INGRESS("b", 2, "", ROOT_OF("h")) INGRESS("c", 3, "", ROOT_OF("other")),
            "prefix h refused\nprefix other d_web_80\nfence h/\nb Conflict\n");
+    suspect_load_list(NULL);
+}
+
+Test(ingress_plan, an_ingress_that_is_set_aside_gives_nothing_to_another_namespace)
+{
+#define WITH_TLS "tls: [{secretName: s}], " ROOT_OF("h")
+    suspect_load_list("ingress u 0 Ingress d a");
+    expect(INGRESS("a, uid: u", 1, "",
+                   WITH_TLS) "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: "
+                             "{namespace: e, name: "
+                             "b, creationTimestamp: '2026-01-01T00:00:02Z'}, spec: {" WITH_TLS "}}",
+           "prefix h refused\nfence h/\nb InvalidBackend\nb Conflict\n");
     suspect_load_list(NULL);
 }
 
