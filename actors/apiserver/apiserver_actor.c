@@ -69,7 +69,7 @@ const config_field_t apiserver_config[] = {
           "audiences of tokens for the API, beside https://kubernetes.default.svc with and without "
           ".cluster.local"),
     FIELD("encryptionKeys", CONFIG_STRING, encryption_keys, 0, 0,
-          "file of the keys that encrypt stored Secrets; empty: they are not encrypted"),
+          "file of your own keys for stored Secrets; empty: the cluster's keys"),
     FIELD("disabledAdmissionPlugins", CONFIG_STRINGS, disabled_plugins, 0, 0,
           "for tests: admission plugins that do not run, such as ServiceAccount"),
     FIELD("enabledAdmissionPlugins", CONFIG_STRINGS, enabled_plugins, 0, 0,

@@ -1,5 +1,5 @@
 // key_copies - converts between a keyring and the texts of the other key files, and checks both.
-// Pure. Before the first rotation these files are the keys themselves; afterwards they are copies:
+// Pure. Without a keyring these files are the keys themselves; else they are copies:
 //
 //     ca.crt          all accepted CAs, the active one first
 //     ca.key, sa.key  the active keys

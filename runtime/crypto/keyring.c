@@ -12,6 +12,12 @@ const Keys__Key *keyring_find(const Keys__Keyring *ring, Keys__Purpose purpose, 
     return NULL;
 }
 
+const Keys__Key *keyring_sealing_key(const Keys__Keyring *ring, bool has_key_file) {
+    const Keys__Key *active = keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+    if (active && has_key_file && has_prefix(active->id, KEYRING_FIRST_PREFIX)) return nullptr;
+    return active;
+}
+
 void keyring_add(arena_t *arena, Keys__Keyring *ring, const Keys__Key *key) {
     Keys__Key *copy = arena_dup(arena, key, sizeof *key);
     REPEATED_ADD(arena, ring, keys, copy);

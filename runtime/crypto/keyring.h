@@ -12,10 +12,14 @@
 #include "runtime/base/why.h"
 #include "troupe/keys.pb-c.h"
 
-#define KEYRING_CA_PREFIX "troupe-ca-" // begins the name of each CA that a rotation makes
+#define KEYRING_CA_PREFIX    "troupe-ca-" // begins the name of each CA that a rotation makes
+#define KEYRING_FIRST_PREFIX "first-"     // begins the id of a new cluster's key of Secrets
 
 // Returns NULL if there is no such key. `ring` may be NULL.
 const Keys__Key *keyring_find(const Keys__Keyring *ring, Keys__Purpose purpose, Keys__Stage stage);
+// Returns the key that encrypts Secrets, or NULL. The key that the cluster got at its first start
+// yields to a file of the user's keys; the key of a rotation does not.
+const Keys__Key *keyring_sealing_key(const Keys__Keyring *ring, bool has_key_file);
 void keyring_add(arena_t *arena, Keys__Keyring *ring, const Keys__Key *key); // texts are borrowed
 // Returns a text that is equal for equal keys and values (keyring_values.h). It has no secret.
 const char *keyring_version(arena_t *arena, const Keys__Keyring *ring);

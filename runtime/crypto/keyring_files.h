@@ -1,6 +1,7 @@
 // keyring_files - reads and writes the keyring and the other key files in a master's pki folder.
 //
-// The first rotation or value makes DIR/keyring, which is replaced as a whole. From then on the
+// A cluster's first start, or else its first rotation or value, makes DIR/keyring, which is
+// replaced as a whole. From then on the
 // other files are copies (key_copies.h): for people, for earlier releases, and to make a lost
 // keyring anew. DIR/values is the copy of the values, which an earlier release drops from the
 // keyring. Each keyring that is read or written gets the newer values of that copy.

@@ -127,7 +127,7 @@ static bool has_key(const sealed_keys_t *keys, const sealed_key_t *key) {
 }
 
 sealed_keys_t *sealed_keys_join(const sealed_keys_t *of_file, const Keys__Keyring *ring) {
-    const Keys__Key *active = keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+    const Keys__Key *active = keyring_sealing_key(ring, of_file);
     if (!of_file && !active && !keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__NEXT) &&
         !keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__RETIRED))
         return NULL;
@@ -252,7 +252,7 @@ const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t pl
         return arena_printf(
             arena,
             "is encrypted with key \"%s\": add it to the file that encryptionKeys names if it is "
-            "your own. If `troupe rotate` made it, type `sudo troupe restore FILE --keys` with the "
+            "your own. If Troupe made it, type `sudo troupe restore FILE --keys` with the "
             "newest backup, and restart Troupe",
             text);
     return arena_printf(arena,
@@ -260,6 +260,12 @@ const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t pl
                         "original line to the file that encryptionKeys names. If that key is lost "
                         "for good, add the line \"%s lost\"",
                         text, text);
+}
+
+const char *sealed_key_name(arena_t *arena, bytes_t value) {
+    bytes_t name, rest;
+    if (!read_head(value, &name, &rest)) return nullptr;
+    return arena_strndup(arena, (const char *)name.at, name.len);
 }
 
 bool sealed_is_current(const sealed_keys_t *keys, bytes_t value) {

@@ -22,8 +22,8 @@ err_t sealed_keys_read(const char *path, sealed_keys_t **ret_keys, why_t *why) M
 err_t sealed_keys_check(const char *path, text_t *warnings, why_t *why) MUST_USE;
 sealed_keys_t *sealed_keys_parse(bytes_t content) MUST_USE; // of that file; NULL: it is invalid
 bool sealed_text_is_valid(const char *text);                // as the content of that file
-// Returns the keys of both, or NULL if there are none. The active key of the keyring seals, if
-// there is one. Both arguments may be NULL.
+// Returns the keys of both, or NULL if there are none. keyring_sealing_key seals, if there
+// is one. Both arguments may be NULL.
 sealed_keys_t *sealed_keys_join(const sealed_keys_t *of_file, const Keys__Keyring *ring) MUST_USE;
 // Adds the keys of `more` behind those of `keys`. `more` is taken, and either may be NULL; without
 // `keys` nothing is added.
@@ -38,5 +38,7 @@ bytes_t sealed_open(arena_t *arena, const sealed_keys_t *keys, bytes_t place,
 // Returns why the value does not open, as "is encrypted with …" and the next step. NULL: it opens,
 // or its key is declared lost.
 const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t place, bytes_t value);
+// Returns the name of the key that has sealed the value, or NULL if it is not sealed.
+const char *sealed_key_name(arena_t *arena, bytes_t value);
 // Returns true if the first key has sealed the value, or the next key of a rotation.
 bool sealed_is_current(const sealed_keys_t *keys, bytes_t value);

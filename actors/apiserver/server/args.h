@@ -18,7 +18,7 @@ typedef struct {
     const char *token_issuer;    // NULL, "": JWT_ISSUER
     config_strings_t audiences;  // of the API, beside JWT_ISSUER
     const char *hashes_file;     // has the hashes of this master's settings; may be NULL
-    const char *encryption_keys; // file of keys for stored Secrets; NULL, "": not encrypted
+    const char *encryption_keys; // file of keys for stored Secrets; NULL, "": the keyring's
     const char *shared_keys;     // the cluster's file, which may be missing; its keys decrypt, too
     const scheme_t *scheme;      // kinds at start; NULL: the compiled ones
     bool without_first_objects;  // do not make the namespaces and the kubernetes service

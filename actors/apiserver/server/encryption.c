@@ -44,8 +44,8 @@ void encryption_read_again(encryption_t *x, const apiserver_args_t *args) {
     join_keys(x);
 }
 
-static const char *active_id(const Keys__Keyring *ring) {
-    const Keys__Key *key = keyring_find(ring, KEYS__PURPOSE__SECRETS, KEYS__STAGE__ACTIVE);
+static const char *active_id(const encryption_t *x, const Keys__Keyring *ring) {
+    const Keys__Key *key = keyring_sealing_key(ring, x->of_file);
     return key ? key->id : "";
 }
 
@@ -54,7 +54,7 @@ static void mark_old(encryption_t *x, char *path) { free(map_put(&x->old, path, 
 void encryption_set_keyring(actor_t *me, const Keys__Keyring *ring) {
     server_t *s = actor_state(me);
     encryption_t *x = &s->encryption;
-    bool has_new_key = !streq(active_id(x->ring), active_id(ring));
+    bool has_new_key = !streq(active_id(x, x->ring), active_id(x, ring));
     x->ring = ring;
     x->changes += has_new_key;
     join_keys(x);
@@ -122,7 +122,7 @@ void encryption_note(actor_t *me, const Store__KeyValue *kv) {
     char *path = str_dup_n(text, kv->key.len - (sizeof KEYS_SECRETS - 1));
     // Masters whose files begin with different keys would write a Secret by turns, without end. So
     // without a keyring only the values count that are read at the start.
-    bool counts = !s->feed.is_ready || *active_id(s->encryption.ring);
+    bool counts = !s->feed.is_ready || *active_id(&s->encryption, s->encryption.ring);
     if (counts && kv->value.len && !sealed_is_current(s->encryption.keys, bytes_in(kv->value))) {
         mark_old(&s->encryption, path);
         return;

@@ -3,6 +3,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/vec.h"
+#include "runtime/crypto/sealed.h"
 
 enum {
     PAGE_KEYS = 4096,
@@ -167,11 +168,26 @@ static const char *find_ca(arena_t *arena, const Store__SnapshotChunk *chunk) {
     return NULL;
 }
 
+typedef VEC(const char *) snapshot_key_names_t;
+
+static void note_secret_keys(arena_t *arena, const Store__SnapshotChunk *chunk,
+                             snapshot_key_names_t *names) {
+    CLEANUP(arena_done) arena_t page = {};
+    for (size_t i = 0; i < chunk->n_kvs; i++) {
+        const ProtobufCBinaryData value = chunk->kvs[i]->value;
+        const char *name = sealed_key_name(&page, (bytes_t){value.data, value.len});
+        for (size_t k = 0; name && k < names->len; k++)
+            if (streq(names->at[k], name)) name = nullptr;
+        if (name) vec_push(names, arena_strdup(arena, name));
+    }
+}
+
 err_t snapshot_verify(arena_t *arena, const char *path, snapshot_content_t *ret, why_t *why) {
     snapshot_reader_t *reader = NULL;
     err_t err = snapshot_open(files_real(), path, &reader, why);
     if (err != ERR_OK) return err;
     VEC(Store__SnapshotFile *) files = {0};
+    snapshot_key_names_t names = {};
     *ret = (snapshot_content_t){*snapshot_header(reader)};
     for (bool has_more = true; has_more;) {
         CLEANUP(arena_done) arena_t page = {0};
@@ -180,6 +196,7 @@ err_t snapshot_verify(arena_t *arena, const char *path, snapshot_content_t *ret,
         has_more = !err && chunk;
         if (has_more && chunk->origin) ret->machine.origin = msg_dup(arena, &chunk->origin->base);
         if (has_more && !ret->ca) ret->ca = find_ca(arena, chunk);
+        if (has_more) note_secret_keys(arena, chunk, &names);
         for (size_t i = 0; has_more && i < chunk->n_files; i++)
             vec_push(&files, msg_dup(arena, &chunk->files[i]->base));
         store_progress.tell(NULL, "reading, bytes", snapshot_read(reader)->bytes,
@@ -191,6 +208,10 @@ err_t snapshot_verify(arena_t *arena, const char *path, snapshot_content_t *ret,
     ret->machine.n_files = files.len;
     if (files.len) ret->machine.files = arena_dup(arena, files.at, files.len * sizeof(void *));
     vec_done(&files);
+    for (size_t i = 0; i < names.len; i++)
+        ret->secret_keys =
+            i ? arena_printf(arena, "%s, %s", ret->secret_keys, names.at[i]) : names.at[i];
+    vec_done(&names);
     snapshot_reader_destroy(&reader);
     return err;
 }

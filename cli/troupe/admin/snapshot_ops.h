@@ -10,11 +10,14 @@ typedef struct {
     snapshot_tally_t tally;
     Store__SnapshotChunk machine; // `origin` and all `files`; a plain snapshot has neither
     const char *ca;               // the certificate that its pods trust, as PEM; NULL: it has none
+    // The names of the keys that its Secrets are encrypted with, between commas; NULL: none.
+    const char *secret_keys;
 } snapshot_content_t;
 
-// Also writes `origin` and `files` of `machine`, which may be NULL. Does not fill ret->machine.
+// Also writes `origin` and `files` of `machine`, which may be NULL. Fills only the header
+// and the tally.
 err_t snapshot_save(const store_ops_t *o, const char *path, const Store__SnapshotChunk *machine,
                     snapshot_content_t *ret, why_t *why) MUST_USE;
-// Reads the whole file. ret->machine and ret->ca are in the arena.
+// Reads the whole file. The result is in the arena.
 err_t snapshot_verify(arena_t *arena, const char *path, snapshot_content_t *ret,
                       why_t *why) MUST_USE;

@@ -22,6 +22,8 @@
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/first_keyring.h"
+#include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/time_zone.h"
@@ -262,6 +264,8 @@ static const char *next_steps(arena_t *arena, const import_plan_t *plan) {
     if (plan->others.len)
         text_addf(&text, "\nAdd to the line of `troupe join` on each machine:\n\n%s",
                   plan->others.at);
+    if (plan->has_other_masters)
+        text_add(&text, "\nMasters need the line of `sudo troupe token create --master`.\n");
     if (plan->k3s.data)
         text_add(&text,
                  "\nDo not uninstall k3s yet: that would delete your volumes.\n"
@@ -269,6 +273,20 @@ static const char *next_steps(arena_t *arena, const import_plan_t *plan) {
                  "To go back:      sudo troupe node stop; sudo troupe down; sudo troupe reset\n"
                  "                 on ALL machines, and only then enable k3s again\n");
     return text_str(&text);
+}
+
+static err_t write_snapshot(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
+                            why_t *why) {
+    const char *pki = data_path(arena, a, "pki");
+    Keys__Keyring *ring = nullptr;
+    err_t err = first_keyring_make(pki, why);
+    if (!err) err = keyring_read(arena, pki, &ring, why);
+    if (err) return err;
+    sealed_keys_t *sealing = sealed_keys_join(nullptr, ring);
+    err = import_store_write(&plan->all, plan->cluster, plan->revision > 0 ? plan->revision : 1,
+                             sealing, data_path(arena, a, SNAPSHOT), why);
+    sealed_keys_destroy(&sealing);
+    return err;
 }
 
 static err_t write_store(arena_t *arena, const import_args_t *a, const import_plan_t *plan,
@@ -284,8 +302,7 @@ static err_t write_store(arena_t *arena, const import_args_t *a, const import_pl
     anew.cluster_id = anew.cluster_id >> 1 | 1; // the file has it as a signed number
     anew.progress = NULL;
     const char *id = arena_printf(arena, "id %llu\n", (unsigned long long)anew.cluster_id);
-    err = import_store_write(&plan->all, plan->cluster, plan->revision > 0 ? plan->revision : 1,
-                             snapshot, why);
+    err = write_snapshot(arena, a, plan, why);
     if (!err) err = fs_replace(data_path(arena, a, NEXT_TEXT), next, strlen(next), 0600, why);
     (void)unlink(data_path(arena, a, STARTED));
     if (!err) err = fs_replace(data_path(arena, a, STORE_ID), id, strlen(id), 0600, why);

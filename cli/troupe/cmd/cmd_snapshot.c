@@ -31,17 +31,26 @@ static err_t would_save(const store_ops_t *o, const char *path, arena_t *arena, 
     return err;
 }
 
+static void print_needed_keys(const snapshot_content_t *content) {
+    if (!content->secret_keys || content->machine.origin) return;
+    printf("Its Secrets need these keys, which it does not hold: %s.\nEach master has them in "
+           "pki/secrets.keys, or in the file of encryptionKeys. So has each `troupe backup`.\n",
+           content->secret_keys);
+}
+
 static err_t save(const store_ops_t *o, const char *path, arena_t *arena, why_t *why) {
     snapshot_content_t saved;
     if (!snapshot_verify(arena, path, &saved, NULL) && saved.machine.origin)
         return why_set(why, ERR_EXISTS,
                        "%s is a backup, and a snapshot has no keys; choose another name", path);
     err_t err = snapshot_save(o, path, NULL, &saved, why);
-    if (err == ERR_OK)
-        printf("%s: revision %lld, %llu keys, %llu leases, %s\n", path,
-               (long long)saved.header.revision, (unsigned long long)saved.tally.keys,
-               (unsigned long long)saved.tally.leases, human_bytes(arena, saved.tally.bytes));
-    return err;
+    if (!err) err = snapshot_verify(arena, path, &saved, why);
+    if (err) return err;
+    printf("%s: revision %lld, %llu keys, %llu leases, %s\n", path,
+           (long long)saved.header.revision, (unsigned long long)saved.tally.keys,
+           (unsigned long long)saved.tally.leases, human_bytes(arena, saved.tally.bytes));
+    print_needed_keys(&saved);
+    return ERR_OK;
 }
 
 // ---- status, restore ----------------------------------------------------------------------------
@@ -57,6 +66,7 @@ static err_t status(const char *path, arena_t *arena, why_t *why) {
            (unsigned long long)c.tally.leases, human_bytes(arena, c.tally.bytes));
     if (c.machine.origin)
         printf("  files       %zu of %s\n", c.machine.n_files, c.machine.origin->node);
+    print_needed_keys(&c);
     return ERR_OK;
 }
 

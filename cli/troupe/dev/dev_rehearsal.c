@@ -77,7 +77,8 @@ static err_t add_key(dev_rehearsal_t *r, arena_t *arena, const sealed_keys_t *ke
     const kind_t *kind = keys_kind(&scheme_compiled, key, &path);
     if (kind == &secret_kind) {
         const char *problem = sealed_problem(arena, keys, key, stored);
-        if (problem)
+        r->lacks_secrets |= problem && r->is_snapshot;
+        if (problem && !r->is_snapshot)
             return why_set(why, ERR_CORRUPT, "the Secret %.*s %s", (int)path.len, path.at, problem);
         value = sealed_open(arena, keys, key, stored);
     }
@@ -98,6 +99,9 @@ static err_t read_keys(dev_rehearsal_t *r, arena_t *arena, const char *path,
         for (size_t i = 0; !err && i < chunk->n_kvs; i++)
             err = add_key(r, arena, keys, msg_dup(arena, &chunk->kvs[i]->base), why);
     sealed_keys_destroy(&keys);
+    if (r->lacks_secrets)
+        text_add(&r->notes, "Encrypted Secrets are left out, since a snapshot has no keys. A file "
+                            "of `troupe backup` has them.\n");
     return err;
 }
 
@@ -114,6 +118,7 @@ err_t dev_rehearsal_init(dev_rehearsal_t *r, arena_t *arena, const char *file, c
         file = arena_printf(arena, "/proc/self/fd/%d", plain);
     }
     err_t err = snapshot_verify(arena, file, &content, why);
+    r->is_snapshot = !err && !content.machine.origin;
     r->is_real = !err && (content.machine.origin ||
                           content.header.cluster_id != store_cluster_id(DEV_CLUSTER_WORD));
     return r->is_real ? read_keys(r, arena, file, &content.machine, why) : err;

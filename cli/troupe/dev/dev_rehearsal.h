@@ -9,7 +9,9 @@
 #include "troupe/store.pb-c.h"
 
 typedef struct {
-    bool is_real;                // false: it is a state of `troupe dev`, and nothing else is filled
+    bool is_real; // false: it is a state of `troupe dev`, and nothing else is filled
+    bool is_snapshot;
+    bool lacks_secrets;          // the snapshot has encrypted ones
     VEC(Store__KeyValue *) keys; // sorted, with the Secrets decrypted
     VEC(dev_node_t) nodes;
     text_t notes; // a line for each thing that is left out

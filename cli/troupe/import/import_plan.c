@@ -84,6 +84,7 @@ static void add_other_machine(import_plan_t *plan, const import_object_t *node,
                            "it is not Ready, and %s has its address. Unless it returns, delete it "
                            "before `troupe import --finish`",
                            successor->name);
+    plan->has_other_masters |= import_node_is_master(node);
     text_addf(&plan->others, "    on %s:%s", node->name,
               import_node_is_master(node) ? " --master --workload" : "");
     const node_t *settings = settings_of(plan, node, issuer);

@@ -14,6 +14,7 @@ typedef struct {
     k3s_files_t k3s;       // `data` is NULL unless this machine is a node of k3s
     node_t *own, *cluster; // settings
     text_t others;         // for each other machine a line with its flags
+    bool has_other_masters;
     VEC(const char *) other_addresses;
     VEC(import_machine_t) other_nodes;
     bool needs_reboots; // k3s-killall.sh is not enough, or does harm

@@ -229,7 +229,8 @@ const import_object_t *import_own_dns_service(const import_objects_t *all) {
     "etcd-expose-metrics etcd-s3-* etcd-snapshot-compress etcd-snapshot-name flannel-backend "    \
     "flannel-iface flannel-ipv6-masq helm-job-image i kube-cloud-controller* l log node-ip "      \
     "node-label node-name node-taint o prefer-bundled-bin private-registry "                      \
-    "protect-kernel-defaults s server service-cidr servicelb-namespace supervisor-metrics t "     \
+    "protect-kernel-defaults s secrets-encryption* server service-cidr servicelb-namespace "      \
+    "supervisor-metrics t "                                                                       \
     "tls-san-security token* v vmodule with-node-id write-kubeconfig* =fail-swap-on =node-ip "    \
     "=node-labels =profiling =register-with-taints =service-account-issuer =v =vmodule "          \
     "=cgroup-driver =proxy-mode =ipvs-* =leader-elect* =make-iptables-util-chains"
@@ -277,8 +278,6 @@ static const struct {
      IMPORT_LOST, "it may have protected the cluster. For Pod Security, label the namespaces"},
     {"=system-reserved =kube-reserved", IMPORT_LOST, "set reservedMemory"},
     {"kubelet-arg=config*", IMPORT_LOST, "only maxPods moves; put its other keys into config.yaml"},
-    {"secrets-encryption*", IMPORT_LOST,
-     "Secrets are stored unencrypted until you type `troupe rotate secrets`"},
     {"docker container-runtime-endpoint", IMPORT_LOST,
      "k3s-killall.sh leaves these containers running, so two pods could write to one volume. "
      "Disable k3s and reboot the machine before Troupe starts there. Troupe runs its own "

@@ -148,13 +148,24 @@ static err_t write_keys(snapshot_writer_t *writer, const import_keys_t *keys, in
     return snapshot_finish(writer, why);
 }
 
+static void seal_secrets(arena_t *arena, const sealed_keys_t *sealing, const import_keys_t *keys) {
+    for (size_t i = 0; i < keys->len; i++) {
+        Store__KeyValue *kv = keys->at[i];
+        if (!has_prefix((const char *)kv->key.data, KEYS_SECRETS)) continue;
+        const bytes_t value = sealed_close(arena, sealing, (bytes_t){kv->key.data, kv->key.len},
+                                           (bytes_t){kv->value.data, kv->value.len});
+        kv->value = (ProtobufCBinaryData){value.len, (uint8_t *)value.at};
+    }
+}
+
 err_t import_store_write(const import_objects_t *all, const node_t *settings, int64_t revision,
-                         const char *path, why_t *why) {
+                         const sealed_keys_t *sealing, const char *path, why_t *why) {
     import_keys_t keys = {0};
     snapshot_writer_t *writer = NULL;
     for (const import_object_t *o = all->at; o < all->at + all->len; o++)
         if (!o->is_left_out) add_object(all->arena, &keys, o->row, o->message);
     add_own_maps(all, settings, &keys);
+    seal_secrets(all->arena, sealing, &keys);
     qsort(keys.at, keys.len, sizeof(void *), key_order);
     const snapshot_header_t header = {.cluster_id = 1,
                                       .revision = revision,

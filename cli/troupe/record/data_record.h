@@ -52,8 +52,8 @@ bool data_record_is_of_worker(const topology_vars_t *vars);
 const char *data_record_node(arena_t *arena, const topology_vars_t *vars);
 // Returns ERR_CONFLICT if the data folder has served a node with another name.
 err_t data_record_check_node(const topology_vars_t *vars, why_t *why) MUST_USE;
-// Checks, makes a lost keyring anew, marks the stores that must be rebuilt and records those that
-// exist. Hold the data folder's lock.
+// Checks, makes the keyring of a new cluster or a lost one, marks the stores that must be rebuilt
+// and records those that exist. Hold the data folder's lock.
 err_t data_record_prepare(const topology_t *t, why_t *why) MUST_USE;
 // Checks, and makes a lost keyring anew: for a process that starts while others run.
 err_t data_record_prepare_restart(const topology_t *t, why_t *why) MUST_USE;

@@ -9,6 +9,7 @@
 #include "cli/troupe/topology/successor_file.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include "runtime/crypto/first_keyring.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/format/shell_word.h"
 #include "store/aside_keys.h"
@@ -305,6 +306,8 @@ err_t data_record_prepare(const topology_t *t, why_t *why) {
     if (c.record.is_superseded) (void)unlink(c.record.path);
     err_t err = decide(&c, why);
     if (!err) err = check_keys(&c, true, why);
+    const char *pki = record_pki_of(&arena, t);
+    if (!err && pki && start_plan_makes_keys(&c.view)) err = first_keyring_make(pki, why);
     bool has_log = false;
     for (size_t i = 0; !err && i < c.stores.len; i++) {
         has_log |= c.view.stores[i].has_log;

@@ -20,6 +20,15 @@ bool start_plan_rebuilds(const start_view_t *view, size_t store) {
     return is_lost(s) && view->has_data && (s->joins || s->has_peers);
 }
 
+bool start_plan_makes_keys(const start_view_t *view) {
+    for (size_t i = 0; i < view->stores_len; i++) {
+        const start_store_t *s = &view->stores[i];
+        if (s->is_recorded || s->has_log || s->is_marked || s->joins) return false;
+        if (s->has_peers && !view->lacks_ca) return false;
+    }
+    return view->stores_len > 0;
+}
+
 // The first master began alone, and its configuration stays so when others have joined.
 static bool founds_beside_others(const start_view_t *view) {
     bool founds = view->stores_len;

@@ -28,7 +28,7 @@ plain_copies() { rm -f "$WORK/snap"; t m1 snapshot save "$WORK/snap" > /dev/null
 key_of() { ctl get machine "$1" -o 'jsonpath={.spec.publicKey}{.spec.secondPublicKey}'; }
 
 MASTERS=(m1 m2)
-read -ra line <<< "$(cluster m1 init | join_line)"
+read -ra line <<< "$(cluster m1 init --master-token | join_line)"
 cluster m2 join "${line[@]}" --master > /dev/null && cluster w1 join "${line[@]}" > /dev/null && await 60 voters_are 2 || exit 1
 ctl create secret generic login --from-literal=password=swordfish > /dev/null
 ctl run steady --image=busybox -- sleep 3600 > /dev/null
@@ -47,7 +47,9 @@ check_text "a worker names the right machine" 'type the command on a master' "$(
 check_text "an unknown machine is refused" 'no machine w9' "$(rotate m1 machine w1 w9)"
 
 # ---- Secrets
-check_text "Secrets are stored in plain text at first" '^1$' "$(plain_copies)"
+check_text "Secrets are encrypted from the start" '^0$' "$(plain_copies)"
+rotate m1 secrets --off > /dev/null
+check_text "until that is turned off" '^1$' "$(plain_copies)"
 t m1 backup "$WORK/first.backup" > /dev/null
 check_text "one command encrypts them" 'All Secrets are encrypted' "$(rotate m2 secrets)"
 check_text "the store has no plain copy" '^0$' "$(plain_copies)"
@@ -64,7 +66,7 @@ await 60 password m3
 check_text "they are decrypted again" 'plain text' "$(rotate m3 secrets --off)"
 check_text "so the store has a plain copy" '^1$' "$(plain_copies)"
 check "and get another key" rotate m1 secrets
-check_text "all masters have both keys" '^2 2 2$' "$(for h in m1 m2 m3; do grep -c = "$WORK/$h/data/pki/secrets.keys"; done | xargs)"
+check_text "all masters have all keys" '^3 3 3$' "$(for h in m1 m2 m3; do grep -c = "$WORK/$h/data/pki/secrets.keys"; done | xargs)"
 
 # ---- the CA and the key of service accounts
 keep_asking() {

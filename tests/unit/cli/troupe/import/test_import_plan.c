@@ -65,7 +65,6 @@ Test(import_plan, options_become_settings_or_are_named)
            "certSANs=a.test,b.test", "podRange=10.9.0.0/16", "serviceRangeIPv6=fd00:2::/112",
            "podNetwork=wireguard", "serviceAccountIssuer=https://old",
            "LOST      kube-apiserver-arg oidc-client-id of k3s on s1: these users",
-           "LOST      secrets-encryption of k3s on s1: Secrets are stored",
            "LOST      selinux of k3s on s1");
     ASSERT_NO_LEAKS();
 }

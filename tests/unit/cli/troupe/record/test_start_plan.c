@@ -1,5 +1,6 @@
 // No state of a machine lets a start found a cluster in the place of a recorded one.
 #include "cli/troupe/record/start_plan.h"
+#include "runtime/base/check.h"
 #include "support/leaks.h"
 
 enum { VIEW_BITS = 16 };
@@ -60,4 +61,25 @@ Test(start_plan, a_member_with_peers_is_rebuilt_only_beside_its_data_folder)
     v.lacks_disk = false;
     v.has_data = s.has_log = true;
     cr_expect(start_plan(&v).verdict == START_GOES && !start_plan_rebuilds(&v, 0));
+}
+
+Test(start_plan, only_the_start_that_founds_a_cluster_makes_keys)
+{
+    static const struct {
+        start_store_t store;
+        bool lacks_ca, makes_keys;
+    } rows[] = {{.makes_keys = true},
+                {.store.has_peers = true, .lacks_ca = true, .makes_keys = true},
+                {.store.has_peers = true},
+                {.store.has_log = true, .lacks_ca = true},
+                {.store.is_recorded = true, .lacks_ca = true},
+                {.store.is_marked = true, .lacks_ca = true},
+                {.store.joins = true, .lacks_ca = true}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        const start_view_t v = {.stores = &rows[i].store,
+                                .stores_len = 1,
+                                .lacks_ca = rows[i].lacks_ca};
+        cr_expect_eq(start_plan_makes_keys(&v), rows[i].makes_keys, "row %zu", i);
+    }
+    cr_expect(!start_plan_makes_keys(&(start_view_t){.lacks_ca = true}));
 }
