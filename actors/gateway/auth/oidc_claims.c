@@ -185,6 +185,20 @@ static err_t map_extra(const oidc_mapper_t *m, const oidc_issuer_t *issuer, user
     return ERR_OK;
 }
 
+// Such names have rights in every cluster: those of administrators, nodes and service accounts.
+static err_t check_reserved(const user_t *user, oidc_texts_t groups, why_t *why) {
+    const char *reserved = has_prefix(user->name, "system:") ? user->name : nullptr;
+    for (size_t i = 0; i < groups.len; i++)
+        if (has_prefix(groups.at[i], "system:") && !streq(groups.at[i], "system:authenticated"))
+            reserved = groups.at[i];
+    if (!reserved) return ERR_OK;
+    return why_set(
+        why, ERR_PERMISSION,
+        "it names \"%s\", and an issuer cannot give a name that begins with \"system:\". "
+        "Map it with a prefix, and bind a role to that name",
+        reserved);
+}
+
 err_t oidc_claims_user(arena_t *arena, const oidc_issuer_t *issuer, const node_t *claims,
                        int64_t now_wall_ms, const user_t **ret_user, why_t *why) {
     static const char authenticated[] = "system:authenticated";
@@ -202,6 +216,7 @@ err_t oidc_claims_user(arena_t *arena, const oidc_issuer_t *issuer, const node_t
     if (issuer->user_rules.len &&
         check_rules(&m, &issuer->user_rules, user_in_cel(arena, user, groups.len)))
         return ERR_PERMISSION;
+    if (check_reserved(user, groups, why)) return ERR_PERMISSION;
     if (!str_list_has(groups.at, groups.len, authenticated)) groups.at[groups.len] = authenticated;
     *ret_user = user;
     return ERR_OK;

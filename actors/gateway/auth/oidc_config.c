@@ -282,3 +282,14 @@ bool oidc_config_allows_anonymous(const oidc_config_t *config, const char *path)
         if (streq(or_empty(node_get_str(n, "path")), path)) return true;
     return false;
 }
+
+static bool may_begin_with_system(const oidc_mapping_t *mapping) {
+    const char *prefix = or_empty(mapping->prefix);
+    if (!mapping->claim) return mapping->expression;
+    return has_prefix(prefix, "system:") || has_prefix("system:", prefix);
+}
+
+bool oidc_issuer_may_name_system(const oidc_issuer_t *issuer) {
+    if (issuer->user_rules.len) return false;
+    return may_begin_with_system(&issuer->username) || may_begin_with_system(&issuer->groups);
+}

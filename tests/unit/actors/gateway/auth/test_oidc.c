@@ -77,6 +77,10 @@ static const char *user_of(arena_t *arena, const char *file, const char *claims)
 #define GROUPS       MAPPINGS(SUB ", groups: {claim: g, prefix: 'o:'}")
 #define TENANT       RULES("claimValidationRules: [{claim: t, requiredValue: blue}]")
 #define LEVEL        RULES("claimValidationRules: [{expression: 'claims.level > 1', message: low}]")
+#define BARE         MAPPINGS(SUB ", groups: {claim: g, prefix: ''}")
+#define RESERVED(name)                                                                       \
+    "it names \"" name "\", and an issuer cannot give a name that begins with \"system:\". " \
+    "Map it with a prefix, and bind a role to that name"
 #define NO_SYSTEM                                                           \
     JWT(ISSUER "claimMappings: {" SUB ", groups: {claim: g, prefix: ''}}, " \
                "userValidationRules: [{expression: \"user.groups.all(g, "   \
@@ -111,6 +115,10 @@ Test(oidc, claims_become_a_user_or_are_refused)
         {LEVEL, CLAIMS(""), "a rule failed: low: no such key: level"},
         {NO_SYSTEM, CLAIMS("g: [a]"), "anna||a;"},
         {NO_SYSTEM, CLAIMS("g: [a, 'system:masters']"), "a rule failed: reserved"},
+        {BARE, CLAIMS("g: [a, 'system:masters']"), RESERVED("system:masters")},
+        {BARE, CLAIMS("g: 'system:nodes'"), RESERVED("system:nodes")},
+        {BARE, "{aud: k, exp: 1001, sub: 'system:node:a'}", RESERVED("system:node:a")},
+        {GROUPS, CLAIMS("g: ['system:masters']"), "anna||o:system:masters;"},
         {MAPPINGS(
              "username: {expression: \"claims.sub + ':x'\"}, uid: {expression: claims.o.id}, "
              "groups: {expression: \"claims.roles.split(',')\"}, extra: [{key: a.example/r, "
