@@ -6,6 +6,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/io/whole_file.h"
 #include <dirent.h>
 #include <errno.h>
 #include <sys/stat.h>
@@ -111,7 +112,8 @@ static bool read_manifest(static_reader_t *r, const char *path) {
     text_t text = {.arena = r->arena};
     manifests_t found;
     why_t why;
-    if (stat(path, &st) || !S_ISREG(st.st_mode) || fs_read(path, MANIFEST_MAX_BYTES, &text, NULL))
+    if (stat(path, &st) || !S_ISREG(st.st_mode) ||
+        whole_file_read(path, MANIFEST_MAX_BYTES, &text, NULL))
         return false;
     if (manifests_read(r->arena, &scheme_compiled, path, text_str(&text), text.len, true, &found,
                        &why)) {

@@ -17,6 +17,7 @@
 #include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 #include "runtime/io/needed_disks.h"
+#include "runtime/io/whole_file.h"
 #include "troupe/apply.pb-c.h"
 #include <unistd.h>
 
@@ -180,7 +181,8 @@ static void read_file(manifest_sync_t *s, const char *dir, const char *file) {
     text_t text = {.arena = s->arena};
     manifests_t found = {0};
     why_t why;
-    if (fs_read(arena_printf(s->arena, "%s/%s", dir, file), FILE_MAX_BYTES, &text, &why) ||
+    const char *path = arena_printf(s->arena, "%s/%s", dir, file);
+    if (whole_file_read(path, FILE_MAX_BYTES, &text, &why) ||
         manifests_read(s->arena, s->scheme, file, text_str(&text), text.len, true, &found, &why) ||
         check_written(s, file, &text, &found, &why)) {
         s->has_broken_file = true;

@@ -30,7 +30,7 @@ spec:
   names: {kind: Shelf, plural: shelves}
   versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object}}}]
 Y
-line=$(cluster m1 init | join_line)
+line=$(cluster m1 init --master-token | join_line)
 check "files are applied at the start" until_true 60 has first 1
 check "an object follows its definition and namespace" until_true 60 ctl get shelf top -n shop
 check "hidden files and copies of editors are not" lacks configmap ignored
@@ -85,6 +85,12 @@ map Third_ 1 > "$one/new.yaml"
 check "a mistyped name prunes nothing" until_true 60 status_says 'in full: nothing is pruned while an object is refused'
 map '""' 1 > "$one/new.yaml"
 check_text "nor does a missing one" 'has no name.* 1$' "$(prune | tr '\n' ' ') $(ctl get configmap third -o 'jsonpath={.data.v}')"
+{ map third 1; map last 1; } > "$one/new.yaml"; await 60 has last 1
+exec {writer}> "$one/new.yaml"; map third 2 >&"$writer"
+check_text "a file is not read while its writer pauses" 'new.yaml is still being written' "$(prune)"
+check "so its half is not applied, and the rest is not pruned" eval 'has third 1 && has last 1'
+map last 2 >&"$writer"; exec {writer}>&-
+check "it is applied when it is closed" until_true 60 has last 2
 map third 1 > "$one/new.yaml"
 if [ -c /dev/fuse ]; then
     mkdir "$one/nas"; start_hang m1 "$one/nas"
