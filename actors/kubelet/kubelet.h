@@ -59,6 +59,7 @@ typedef struct {
     const char
         *oci_runtime; // "runc", "crun", "auto" (default: crun where the cgroup layout allows it)
     int64_t shim_pods_max;        // default 12
+    bool takes_stand_ins;         // false: only those that the node has already
     const char *sandbox_image;    // default registry.k8s.io/pause:3.9
     const char *cni_bin_dir;      // default /usr/lib/cni, else /opt/cni/bin
     const char *plugin_bin_dir;   // with podNetwork none: cni_bin_dir if given, else /opt/cni/bin

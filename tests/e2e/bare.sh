@@ -22,7 +22,7 @@ bare_add() { # HOST NUMBER
     cp "$WORK/resolv.conf" "$root/etc"
     echo 'root:x:0:0::/:/bin/sh' > "$root/etc/passwd"
     echo '127.0.0.1 localhost' > "$root/etc/hosts"
-    printf 'kind: Kubelet\ncgroupRoot: /%s-%s\n' "$LAB" "$1" > "$root/etc/troupe/kubelet.yaml"
+    printf 'kind: Kubelet\ncgroupRoot: /%s-%s\n%s\n' "$LAB" "$1" "${BARE_KUBELET-standInImages: true}" > "$root/etc/troupe/kubelet.yaml"
     lab_long_timeouts "$1"
     cp -r "$WORK/$1/config/." "$root/etc/troupe"
     mkdir -p "$root/var/lib/troupe"; touch "$root/var/lib/troupe/troupe.log"

@@ -26,7 +26,7 @@ IP_OF[vm]=$VM_IP
 runs_from() { vm 'readlink "/proc/$(systemctl show --value -p MainPID troupe)/exe"'; }
 container() { ctl get pods -o 'jsonpath={.items[0].status.containerStatuses[0].containerID}'; }
 check_text "install names the next step" 'systemctl enable --now troupe' "$(vm /files/troupe install)"
-vm_needs "that starts a cluster" vm 'systemctl enable --now troupe'
+vm_needs "that starts a cluster" vm 'mkdir -p /etc/troupe && echo "standInImages: true" >> /etc/troupe/config.yaml && systemctl enable --now troupe'
 vm_needs "the node is Ready" vm_node_is_ready
 vm 'troupectl create -f /files/web.yaml' > /dev/null
 vm_needs "a pod answers through an Ingress" until_true "$VM_LIMIT_S" bare_answers vm

@@ -111,6 +111,6 @@ vm_done() { # EXIT-CODE
 vm_install() {
     # A root of another processor has only the files of its packages; dpkg does not know them.
     local force=; [ "$VM_ARCH" = "$(dpkg --print-architecture)" ] || force=--force-depends
-    vm_needs "the packages are installed" vm "dpkg -i $force /debs/*.deb && mkdir -p /var/lib/troupe/images && cp /images/* /var/lib/troupe/images"
+    vm_needs "the packages are installed" vm "dpkg -i $force /debs/*.deb && mkdir -p /var/lib/troupe/images && cp /images/* /usr/share/troupe/images/busybox.tar /var/lib/troupe/images"
 }
 vm_node_is_ready() { vm_until 'troupectl get node vm --no-headers | grep -w Ready'; }

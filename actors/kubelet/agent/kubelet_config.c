@@ -23,6 +23,8 @@ const config_field_t kubelet_config[] = {
           "folder of the sockets and mounts of drivers; default /var/lib/kubelet"),
     FIELD("imagesDir", CONFIG_STRING, images_dir, 0, 0,
           "images served without a registry; default DATA/images"),
+    FIELD("standInImages", CONFIG_BOOL, takes_stand_ins, 0, 0,
+          "Troupe's own busybox and nginx run in place of the real ones when no registry answers"),
     FIELD("registriesFile", CONFIG_STRING, registries_file, 0, 0,
           "mirrors, CAs, credentials and a proxy for images; default CONFIG/registries.yaml"),
     FIELD("containerdSocket", CONFIG_STRING, socket, 0, 0,

@@ -277,7 +277,17 @@ static void find_stand_in(actor_t *me, size_t at, const char *why, bool may_use_
     }
     op_t *op = op_for(me, OP_STAND_IN, why, at);
     op->may_use_copy = may_use_copy;
-    ask_folder(me, op, name);
+    // Without the setting, only a stand-in that the node already has keeps serving its pods.
+    if (self->args->kubelet->takes_stand_ins)
+        ask_folder(me, op, name);
+    else
+        ask_status(me, op, name);
+}
+
+static bool has_found_stand_in(const ProtobufCMessage *reply) {
+    if (reply->descriptor != &cri__image_status_response__descriptor) return true;
+    const Cri__Image *image = ((const Cri__ImageStatusResponse *)reply)->image;
+    return image && !is_empty(image->id);
 }
 
 // ---- replies ------------------------------------------------------------------------------------
@@ -323,7 +333,7 @@ void pod_image_on_reply(actor_t *me, const op_t *op, const void *body) {
     if (op->kind == OP_FOLDER) {
         pull(me, at);
     } else if (op->kind == OP_STAND_IN) {
-        fall_back(me, at, op->id, op->may_use_copy, true);
+        fall_back(me, at, op->id, op->may_use_copy, has_found_stand_in(body));
     } else if (op->kind == OP_PULL) { // the container needs the image's user
         op_t *pulled = op_for(me, OP_PULLED_IMAGE, NULL, at);
         pulled->began_ms = actor_now_ms(me) - op->began_ms; // how long it took

@@ -9,7 +9,7 @@
 #define KUBELET_LINES                                                                         \
     "kind: Kubelet\nevictionHard: [\"nodefs.available<100Mi\", \"nodefs.inodesFree<1000\"]\n" \
     "imageGCHighThresholdPercent: 100\nshutdownGracePeriod: 40s\n"                            \
-    "nodeLabels: [" DEV_MACHINE_LABEL "=true]\n"
+    "standInImages: true\nnodeLabels: [" DEV_MACHINE_LABEL "=true]\n"
 
 // Each runtime has its own way to do without cgroups.
 #define CRUN_LINES  "ociRuntime: crun\nruntimeHandlers: [crun=" SITE_CONFIG "/crun]\n"

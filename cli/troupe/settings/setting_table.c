@@ -42,6 +42,7 @@ const setting_t setting_table[] = {
     {"seccompProfileRoot", "seccomp-profile-root", "kubelet", SETTING_PATH},
     {"sandboxImage", "sandbox-image", "kubelet", .k3s = "pause-image"},
     {"imagesDir", "images-dir", "kubelet", SETTING_PATH},
+    {"standInImages", "stand-in-images", "kubelet"},
     {"registriesFile", "registries-file", "kubelet", SETTING_PATH, .k3s = "private-registry"},
     {"staticPodPath", "static-pod-path", "kubelet", SETTING_PROTECTS | SETTING_PATH},
     {"rootDir", "root-dir", "kubelet"},

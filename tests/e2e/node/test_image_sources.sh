@@ -69,9 +69,13 @@ tc -n "$LAB-m1" qdisc del dev eth0 root
 check "the pod runs all the same" ctl wait --for=condition=Ready pod/large --timeout="$(limit_s 60)s"
 
 # ---- stand-ins
-check "without a registry busybox runs" runs offline busybox Always
+restart_worker() { troupe w1 down --run-dir "$WORK/w1/run" > /dev/null && cluster w1 up -d "$@" > /dev/null; } # [OPTION…]
+check "by default no stand-in runs in place of busybox" is_refused strict busybox Always 'Error: ErrImagePull'
+ctl delete pod strict > /dev/null; restart_worker --stand-in-images
+check "with the setting busybox runs without a registry" runs offline busybox Always
 check "an event names the stand-in" until_true 30 has_event offline 'StandIn .*stand-in.troupe.invalid/library/busybox:latest'
-check "it also serves the policy Never" runs offline-never busybox Never
+restart_worker --stand-in-images=false
+check "without it, a node goes on with the stand-in that it has, also for the policy Never" runs offline-never busybox Never
 ip netns exec "$LAB-lan" python3 -c '
 import http.server as h, sys
 class Refusal(h.BaseHTTPRequestHandler):
