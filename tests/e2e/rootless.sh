@@ -11,6 +11,8 @@ prepare_host() { # after each boot
 }
 prepare_host
 CACHE=$WORK/home/.cache/troupe
+# shellcheck disable=SC2034
+STATE=$WORK/home/.local/state/troupe
 allow_containers() { on h1 sh -ec 'echo 65534:100000:65536 | tee /etc/subuid > /etc/subgid; chmod 666 /dev/net/tun'; }
 give_images() { # NAME…: every cluster has these
     local name

@@ -40,7 +40,7 @@ vm 'useradd -m dev; chmod 666 /dev/net/tun' > /dev/null
 as_user() { vm "runuser -l dev -c ${*@Q} 2>&1"; } # COMMAND
 in_cluster() { vm_until "runuser -l dev -c 'eval \$(troupe dev env one); $*'"; }
 delegated() { vm "systemd-run --quiet --uid=dev -p Delegate=yes -p ExitType=cgroup -p WorkingDirectory=/home/dev --collect --unit=one /usr/local/bin/troupe $*"; }
-has_left_nothing() { vm_until '! ps -eo uid=,stat=,args= | awk "\$1 >= 1000 && \$2 !~ /Z/" | grep . && ! ls -d /home/dev/.cache/troupe/*-dev-*'; }
+has_left_nothing() { vm_until '! ps -eo uid=,stat=,args= | awk "\$1 >= 1000 && \$2 !~ /Z/" | grep . && ! ls -d /home/dev/.cache/troupe/*-dev-* && ! ls -d /home/dev/.local/state/troupe/*-dev-*'; }
 
 said=$(as_user 'troupe dev --containers -- true')
 check_text "a module that is not loaded has its command" 'sudo modprobe -a br_netfilter' "$said"

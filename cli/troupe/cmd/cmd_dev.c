@@ -11,6 +11,7 @@
 #include "cli/troupe/rootless/site_cgroup.h"
 #include "cli/troupe/rootless/site_commands.h"
 #include "cli/troupe/topology/vars.h"
+#include "runtime/base/fs.h"
 #include "runtime/linux/dev_machine.h"
 
 typedef struct {
@@ -123,11 +124,7 @@ static err_t find_kept(dev_flags_t *f, why_t *why) {
     dev_options_t *o = &f->cluster;
     CLEANUP(dev_record_done) dev_record_t was = {0};
     o->name = f->name;
-    o->is_kept = !f->rehearsal.is_real && dev_folder_fits_on_disk(&f->arena);
-    if (!dev_folder_fits_on_disk(&f->arena) && !o->shape.has_containers)
-        (void)fputs("warning: this cluster is lost when it ends; to keep it, set XDG_CACHE_HOME to "
-                    "a folder with a shorter path\n",
-                    stderr);
+    o->is_kept = !f->rehearsal.is_real;
     err_t err = dev_names_find_kept(&f->arena, f->name, &o->folder, why);
     if (!err && o->folder) err = dev_record_read(&f->arena, o->folder, &was, why);
     if (err || !o->folder) return err;
@@ -243,10 +240,12 @@ static err_t run_restore(dev_flags_t *f, const char *folder, const char *file, w
     if (!file) file = arena_printf(&f->arena, "%s/" DEV_FIRST_STATE, folder);
     const err_t err = dev_rehearsal_init(&f->rehearsal, &f->arena, file, NULL, why);
     if (err || !f->rehearsal.is_real) return err ? err : dev_state_restore(folder, file, why);
-    (void)fprintf(stderr,
-                  "%sThis is the state of a real cluster. Only `troupe dev --from` closes the "
-                  "network for it.\n",
-                  text_str(&f->rehearsal.notes));
+    if (fs_is_missing(arena_printf(&f->arena, "%s/" DEV_NO_NETWORK, folder)))
+        return why_set(why, ERR_PERMISSION,
+                       "%s is the state of a real cluster, and this cluster could reach that one's "
+                       "servers. `troupe dev --from %s` makes a cluster without a network",
+                       file, file);
+    (void)fputs(text_str(&f->rehearsal.notes), stderr);
     return dev_state_put(folder,
                          (state_keys_t){.at = f->rehearsal.keys.at, .len = f->rehearsal.keys.len},
                          why);

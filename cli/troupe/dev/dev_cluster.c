@@ -90,6 +90,7 @@ static err_t write_configuration(dev_cluster_t *c, const dev_options_t *o, int l
             err =
                 write_file(c, files[i][0],
                            arena_printf(&c->arena, "kind: %s\n%s", files[i][1], files[i][2]), why);
+    if (!err && o->has_no_network) err = write_file(c, DEV_NO_NETWORK, "", why);
     if (!err && o->store_dir && symlink(o->store_dir, path_of(c, "master-1")) < 0)
         err = why_errno(why, errno, "link to %s", o->store_dir);
     return err;

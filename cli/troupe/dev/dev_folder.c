@@ -14,9 +14,12 @@
 #include <sys/statvfs.h>
 #include <unistd.h>
 
-#define PREFIX       "troupe-dev-"
-#define NAMED_PREFIX "named-dev-" // earlier releases remove each unused folder with PREFIX
-#define DISPOSABLE   "disposable"
+#define PREFIX         "troupe-dev-"
+#define NAMED_PREFIX   "named-dev-" // earlier releases remove each unused folder with PREFIX
+#define DISPOSABLE     "disposable"
+
+#define CACHE_VARIABLE "XDG_CACHE_HOME"
+#define STATE_VARIABLE "XDG_STATE_HOME"
 
 enum {
     LEFTOVER_WAIT_MS = 5000,
@@ -35,24 +38,32 @@ static const char *choose_base(arena_t *arena) {
     return has_room ? "/dev/shm" : "/tmp";
 }
 
+static const char *user_folder(arena_t *arena, const char *variable, const char *below_home) {
+    const char *given = or_empty(getenv(variable)), *home = or_empty(getenv("HOME"));
+    if (*given == '/') return arena_printf(arena, "%s/troupe", given);
+    return *home == '/' ? arena_printf(arena, "%s/%s/troupe", home, below_home) : NULL;
+}
+
 const char *dev_folder_cache(arena_t *arena) {
-    const char *cache = or_empty(getenv("XDG_CACHE_HOME")), *home = or_empty(getenv("HOME"));
-    if (*cache == '/') return arena_printf(arena, "%s/troupe", cache);
-    return *home == '/' ? arena_printf(arena, "%s/.cache/troupe", home) : NULL;
+    return user_folder(arena, CACHE_VARIABLE, ".cache");
 }
 
-bool dev_folder_fits_on_disk(arena_t *arena) {
-    const char *cache = dev_folder_cache(arena);
-    return cache && strlen(cache) <= BASE_LEN_MAX;
+const char *dev_folder_state(arena_t *arena) {
+    return user_folder(arena, STATE_VARIABLE, ".local/state");
 }
 
-// Hard links to the cached layers need the same file system.
-static err_t choose_disk(arena_t *arena, const char **ret_base, why_t *why) {
-    *ret_base = dev_folder_cache(arena);
-    if (!dev_folder_fits_on_disk(arena))
-        return why_set(why, ERR_INVALID,
-                       "set XDG_CACHE_HOME to a folder whose path has at most %zu bytes",
-                       BASE_LEN_MAX - strlen("/troupe"));
+bool dev_folder_fits_in(const char *base) { return base && strlen(base) <= BASE_LEN_MAX; }
+
+static const char *variable_of(dev_folder_use_t use) {
+    if (use.is_named) return STATE_VARIABLE;
+    return use.has_containers ? CACHE_VARIABLE : "TMPDIR";
+}
+
+static err_t choose_disk(arena_t *arena, dev_folder_use_t use, const char **ret_base, why_t *why) {
+    *ret_base = use.is_named ? dev_folder_state(arena) : dev_folder_cache(arena);
+    if (!dev_folder_fits_in(*ret_base))
+        return why_set(why, ERR_INVALID, "set %s to a folder whose path has at most %zu bytes",
+                       variable_of(use), BASE_LEN_MAX - strlen("/troupe"));
     return fs_make_dirs(*ret_base, 0700, why);
 }
 
@@ -121,12 +132,12 @@ err_t dev_folder_make(arena_t *arena, dev_folder_use_t use, const char **ret_pat
                       why_t *why) {
     const bool needs_disk = use.has_containers || use.is_named;
     const char *base = choose_base(arena);
-    if (needs_disk && choose_disk(arena, &base, why)) return ERR_INVALID;
+    if (needs_disk && choose_disk(arena, use, &base, why)) return ERR_INVALID;
     remove_abandoned(arena, base);
     char *path = arena_printf(arena, "%s/%sXXXXXX", base, use.is_named ? NAMED_PREFIX : PREFIX);
     if (!mkdtemp(path))
         return why_errno(why, errno, "make a folder in %s (%s names another place)", base,
-                         needs_disk ? "XDG_CACHE_HOME" : "TMPDIR");
+                         variable_of(use));
     err_t err = dev_folder_give_up(path, why);
     if (!err) err = dev_folder_open(path, ret_lock_fd, why);
     if (!err) err = fs_write(arena_printf(arena, "%s/" DEV_MARK, path), "", 0, why);

@@ -9,10 +9,13 @@
 
 #define DEV_KUBECONFIG  "kubeconfig"
 #define DEV_LOG         "troupe.log"
+#define DEV_NO_NETWORK  "no-network"     // the cluster cannot open a connection
 #define DEV_FIRST_STATE "first.snapshot" // what `troupe dev reset` puts back
 
 // Returns the user's folder for what clusters share: ~/.cache/troupe. NULL: there is no home.
 const char *dev_folder_cache(arena_t *arena);
+// Returns the folder of named clusters, which no cache cleaner empties: ~/.local/state/troupe.
+const char *dev_folder_state(arena_t *arena);
 
 typedef struct {
     bool has_containers;
@@ -20,13 +23,14 @@ typedef struct {
 } dev_folder_use_t;
 
 // Makes a private folder in $TMPDIR, else in /dev/shm if that has room, else in /tmp. Containers
-// and named clusters need a disk, so theirs is in the user's cache. The folder is in use while
+// need a disk, so theirs is in the user's cache; that of a named cluster is in dev_folder_state.
+// The folder is in use while
 // *ret_lock_fd or an inherited copy of it is open. Also removes this user's folders that are
 // disposable and not in use: all processes of those clusters were killed at once.
 err_t dev_folder_make(arena_t *arena, dev_folder_use_t use, const char **ret_path, int *ret_lock_fd,
                       why_t *why) MUST_USE;
 err_t dev_folder_open(const char *path, int *ret_lock_fd, why_t *why) MUST_USE; // a kept one
-bool dev_folder_fits_on_disk(arena_t *arena); // the path of the user's cache is short enough
+bool dev_folder_fits_in(const char *base); // the paths of sockets below it are short enough
 void dev_folder_keep(const char *path);
 err_t dev_folder_give_up(const char *path, why_t *why) MUST_USE;
 bool dev_folder_is_disposable(const char *path);

@@ -6,6 +6,7 @@
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/vec.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
@@ -21,17 +22,6 @@
 #define STOPPING "stopping" // in the folder, from a stop until the next start
 
 enum { NAME_MAX_BYTES = 20, LEFTOVER_WAIT_MS = 5000, END_WAIT_MS = 300 * 1000, POLL_MS = 5 };
-
-static err_t link_of(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
-    const char *cache = dev_folder_cache(arena);
-    if (!cache) return why_set(why, ERR_INVALID, "a named cluster needs HOME or XDG_CACHE_HOME");
-    if (!*name || *name == '-' || strlen(name) > NAME_MAX_BYTES ||
-        name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")])
-        return why_set(why, ERR_USAGE, "\"%s\": a name has up to %d small letters, digits and -",
-                       name, NAME_MAX_BYTES);
-    *ret_link = arena_printf(arena, "%s/clusters/%s", cache, name);
-    return ERR_OK;
-}
 
 // Returns the process that keeps the cluster; 0: it does not run.
 static pid_t keeper_of(const char *link) {
@@ -67,6 +57,39 @@ static void remove_leftovers(const char *link) {
     (void)unlink(link);
 }
 
+// Moves a stopped cluster of release 0.4.0 out of the cache. Its link moves last, so an interrupted
+// move goes on at the next call. Returns false if the cluster must be used where it is.
+static bool move_from_cache(arena_t *arena, const char *former, const char *link) {
+    const char *state = dev_folder_state(arena);
+    char target[PATH_MAX] = "";
+    if (keeper_of(former)) return false;
+    remove_leftovers(former);
+    if (fs_is_missing(former)) return true;
+    if (readlink(former, target, sizeof target - 1) < 0 || !has_prefix(target, "../") ||
+        !dev_folder_fits_in(state) ||
+        fs_make_dirs(arena_printf(arena, "%s/clusters", state), 0700, nullptr))
+        return false;
+    const char *name = target + strlen("../"), *folder = arena_printf(arena, "%s/%s", state, name);
+    (void)rename(arena_printf(arena, "%s/%s", dev_folder_cache(arena), name), folder);
+    if (fs_is_missing(folder)) return false;
+    (void)rename(arena_printf(arena, "%s.lock", former), arena_printf(arena, "%s.lock", link));
+    return !rename(former, link);
+}
+
+static err_t link_of(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
+    const char *state = dev_folder_state(arena), *cache = dev_folder_cache(arena);
+    if (!state) return why_set(why, ERR_INVALID, "a named cluster needs HOME or XDG_STATE_HOME");
+    if (!*name || *name == '-' || strlen(name) > NAME_MAX_BYTES ||
+        name[strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-")])
+        return why_set(why, ERR_USAGE, "\"%s\": a name has up to %d small letters, digits and -",
+                       name, NAME_MAX_BYTES);
+    *ret_link = arena_printf(arena, "%s/clusters/%s", state, name);
+    if (!cache || !fs_is_missing(*ret_link)) return ERR_OK;
+    const char *former = arena_printf(arena, "%s/clusters/%s", cache, name);
+    if (!fs_is_missing(former) && !move_from_cache(arena, former, *ret_link)) *ret_link = former;
+    return ERR_OK;
+}
+
 // ---- starting -----------------------------------------------------------------------------------
 [[noreturn]] static void await_child(pid_t pid, int ready_fd) {
     char ready;
@@ -88,7 +111,7 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
     const char *link = "";
     err_t err = link_of(arena, name, &link, why);
     if (!err)
-        err = fs_make_dirs(arena_printf(arena, "%s/clusters", dev_folder_cache(arena)), 0700, why);
+        err = fs_make_dirs(arena_printf(arena, "%s/clusters", dev_folder_state(arena)), 0700, why);
     if (err) return err;
     if (pipe2(fds, O_CLOEXEC)) return why_errno(why, errno, "make a pipe");
     const pid_t pid =
@@ -109,7 +132,7 @@ err_t dev_name_take(arena_t *arena, const char *name, dev_name_t *ret_name, why_
 
 err_t dev_name_publish(dev_name_t *name, const char *folder, bool keeps_folder, why_t *why) {
     CLEANUP(close_fdp) int null_fd = open("/dev/null", O_RDWR | O_CLOEXEC);
-    // A relative link lets the user move the cache.
+    // A relative link lets the user move the folder of all clusters.
     CLEANUP(free_charp) char *relative = str_printf("..%s", strrchr(folder, '/'));
     if (dev_folder_is_disposable(folder) && symlink(keeps_folder ? relative : folder, name->link))
         return why_errno(why, errno, "%s", name->link);
@@ -147,12 +170,14 @@ err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_fol
     *ret_folder = NULL;
     if (err || !is_kept(link)) return err;
     if (access(link, F_OK) && readlink(link, target, sizeof target - 1) > 0)
-        return why_set(
-            why, ERR_NOT_FOUND, "%s is missing; put it back, or run `troupe dev delete %s`",
-            has_prefix(target, "../")
-                ? arena_printf(arena, "%s/%s", dev_folder_cache(arena), target + strlen("../"))
-                : target,
-            name);
+        return why_set(why, ERR_NOT_FOUND,
+                       "%s is missing; put it back, or run `troupe dev delete %s`",
+                       has_prefix(target, "../")
+                           ? arena_printf(arena, "%.*s%s",
+                                          (int)(strlen(link) - strlen(name) - strlen("clusters/")),
+                                          link, target + strlen("../"))
+                           : target,
+                       name);
     if (!dev_record_exists(link) && keeper_of(link)) return ERR_OK; // an earlier release runs it
     if (!dev_record_exists(link))
         return why_set(why, ERR_EXISTS,
@@ -169,25 +194,38 @@ err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_fol
     return err;
 }
 
+typedef VEC(const char *) dev_cells_t;
+
+// `base` may be NULL.
+static void add_names(arena_t *arena, const char *base, dev_cells_t *names) {
+    CLEANUP(globfree) glob_t locks = {0};
+    if (!base || chdir(arena_printf(arena, "%s/clusters", base))) return;
+    (void)glob("*.lock", 0, NULL, &locks);
+    for (size_t i = 0; i < locks.gl_pathc; i++) {
+        const char *name = arena_strndup(arena, locks.gl_pathv[i], strcspn(locks.gl_pathv[i], "."));
+        if (!str_list_has(names->at, names->len, name)) vec_push(names, name);
+    }
+}
+
 err_t dev_names_list(why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    const char *clusters = arena_printf(&arena, "%s/clusters", or_empty(dev_folder_cache(&arena)));
-    VEC(const char *) cells = {0};
+    dev_cells_t cells = {0}, names = {0};
     const char *const header[] = {"NAME", "NODES", "KUBECONFIG", "STATE"};
     for (size_t i = 0; i < LENGTH_OF(header); i++) vec_push(&cells, header[i]);
-    CLEANUP(globfree) glob_t locks = {0};
-    if (!chdir(clusters)) (void)glob("*.lock", 0, NULL, &locks);
-    for (size_t i = 0; i < locks.gl_pathc; i++) {
-        const char *name =
-            arena_strndup(&arena, locks.gl_pathv[i], strcspn(locks.gl_pathv[i], "."));
-        if (!(keeper_of(name) && dev_folder_is(name)) && !is_kept(name)) continue;
-        vec_push(&cells, name);
-        vec_push(&cells, dev_folder_has_containers(name) ? "containers" : "simulated");
-        vec_push(&cells, arena_printf(&arena, "%s/%s/" DEV_KUBECONFIG, clusters, name));
-        vec_push(&cells, keeper_of(name)           ? "running"
-                         : dev_record_exists(name) ? "stopped"
+    add_names(&arena, dev_folder_state(&arena), &names);
+    add_names(&arena, dev_folder_cache(&arena), &names);
+    for (size_t i = 0; i < names.len; i++) {
+        const char *link = "";
+        if (link_of(&arena, names.at[i], &link, nullptr)) continue;
+        if (!(keeper_of(link) && dev_folder_is(link)) && !is_kept(link)) continue;
+        vec_push(&cells, names.at[i]);
+        vec_push(&cells, dev_folder_has_containers(link) ? "containers" : "simulated");
+        vec_push(&cells, arena_printf(&arena, "%s/" DEV_KUBECONFIG, link));
+        vec_push(&cells, keeper_of(link)           ? "running"
+                         : dev_record_exists(link) ? "stopped"
                                                    : "unusable");
     }
+    vec_done(&names);
     text_t out = {.arena = &arena};
     table_print_cells(cells.at, cells.len / LENGTH_OF(header), LENGTH_OF(header), NULL, &out);
     (void)fputs(text_str(&out), stdout);

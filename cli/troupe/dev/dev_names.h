@@ -1,7 +1,7 @@
 // dev_names - runs a development cluster in the background under a name, and finds it again.
 //
-//     ~/.cache/troupe/clusters/NAME        a link to the cluster's folder
-//     ~/.cache/troupe/clusters/NAME.lock   locked by the process that keeps it, whose pid it has
+//     ~/.local/state/troupe/clusters/NAME        a link to the cluster's folder
+//     ~/.local/state/troupe/clusters/NAME.lock   locked by the process that keeps it, with its pid
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"

@@ -20,8 +20,17 @@ enum { LINKS_MAX = 40 }; // as in Linux
 
 static const char *const kernel_folders[] = {"/dev", "/proc", "/sys"};
 
+static err_t make_mount_point(const char *path, const char *target, why_t *why) {
+    struct stat st;
+    if (stat(path, &st) || !S_ISREG(st.st_mode)) return fs_make_dirs(target, 0755, why);
+    if (!fs_is_missing(target)) return ERR_OK;
+    CLEANUP(free_charp) char *folder = str_dup_n(target, (size_t)(strrchr(target, '/') - target));
+    const err_t err = fs_make_dirs(folder, 0755, why);
+    return err ? err : fs_write(target, "", 0, why);
+}
+
 static err_t show_folder(const char *path, const char *target, why_t *why) {
-    const err_t err = fs_make_dirs(target, 0755, why);
+    const err_t err = make_mount_point(path, target, why);
     if (!err && mount(path, target, NULL, MS_BIND | MS_REC, NULL))
         return why_errno(why, errno, "show %s to the machine", path);
     return err;
@@ -78,7 +87,7 @@ static err_t show_system(const char *root, const char *path, why_t *why) {
 static bool needs_mount(const char *path) {
     struct stat st;
     return !dev_machine_shows(path) && *path == '/' && path[1] && !stat(path, &st) &&
-           S_ISDIR(st.st_mode);
+           (S_ISDIR(st.st_mode) || S_ISREG(st.st_mode));
 }
 
 static err_t show_shared(const char *root, const char *path, why_t *why) {

@@ -75,10 +75,27 @@ static const char *folder_of(site_t *s, const char *file) {
     return arena_strndup(&s->arena, file, (size_t)(strrchr(file, '/') - file));
 }
 
-static const char *shared_folders(site_t *s) {
-    return arena_printf(&s->arena, "/opt/cni/bin:%s:%s:%s:%s", or_empty(getenv("PATH")),
-                        folder_of(s, s->o->registries), folder_of(s, s->o->program),
-                        or_empty(bundle_folder()));
+// A home folder, or one that all users can write to, has more than programs.
+static bool has_other_files(const char *folder) {
+    CLEANUP(free_charp) char *real = realpath(folder, nullptr);
+    CLEANUP(free_charp) char *home = realpath(or_empty(getenv("HOME")), nullptr);
+    struct stat st;
+    if (!real || stat(real, &st) || (st.st_mode & S_IWOTH)) return true;
+    return home && has_prefix(home, real) && (!home[strlen(real)] || home[strlen(real)] == '/');
+}
+
+// Call it before set_environment. Only Troupe's programs are shown of their folder.
+static const char *shared_paths(site_t *s) {
+    const char *own = folder_of(s, s->o->program);
+    text_t list = {.arena = &s->arena};
+    text_add(&list, "/opt/cni/bin");
+    for (char *rest = arena_strdup(&s->arena, or_empty(getenv("PATH"))); rest;) {
+        const char *folder = strsep(&rest, ":");
+        if (!has_other_files(folder)) text_addf(&list, ":%s", folder);
+    }
+    text_addf(&list, ":%s:%s:%s:%s/troupectl", folder_of(s, s->o->registries),
+              or_empty(bundle_folder()), s->o->program, own);
+    return text_str(&list);
 }
 
 // slirp4netns makes its device at each start.
@@ -182,7 +199,7 @@ static err_t reboot_all(site_t *s, why_t *why) {
 }
 
 static err_t boot_all(site_t *s, why_t *why) {
-    const char *const init[] = {"init", "--workload",
+    const char *const init[] = {"init", "--workload", "--master-token",
                                 s->o->masters > 1 ? "--api-address=" SITE_API_ADDRESS : NULL, NULL};
     const char *join[1 + JOIN_WORDS + 3] = {"join", [1 + JOIN_WORDS + 1] = "--workload"};
     err_t err = site_machines_boot(&s->machines, 0, init, why);
@@ -314,8 +331,8 @@ err_t site_run(const site_options_t *o, why_t *why) {
     sigaddset(&term, SIGTERM);
     s.signal_fd = signalfd(-1, &term, SFD_CLOEXEC | SFD_NONBLOCK);
     for (size_t i = 0; i < o->machines; i++) s.machines.at[i] = (site_machine_t){-1, -1, -1};
+    s.machines.shared = shared_paths(&s);
     set_environment(&s);
-    s.machines.shared = shared_folders(&s);
     remove_run_files(&s);
     err_t err = make_network(&s, why);
     if (!err) err = make_files(&s, why);

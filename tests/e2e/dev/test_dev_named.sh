@@ -32,34 +32,41 @@ check "it starts" dev start sim
 check "with its objects" ctl rollout status deployment/web
 check_same "at its address" "$server" "$(grep server: "$config")"
 kill_all
-dev -- true; user env TMPDIR="$CACHE" troupe dev -- true
+dev -- true; user env TMPDIR="$STATE" troupe dev -- true
 check "after a kill, the first command starts it again" dev --name sim
 check "with its objects, though other clusters have cleaned up" ctl get deployment web
 dev save --name sim state > /dev/null; dev stop sim
+# Release 0.4.0 kept it in the cache.
+user mkdir -p "$CACHE"; mv "$STATE"/* "$CACHE"
+check_text "a stopped cluster in the cache is listed in its new place" '^sim +simulated +[^ ]*/.local/state/troupe/clusters/sim/kubeconfig +stopped' "$(dev list)"
+rm -r "${CACHE:?}/clusters"; check_empty "and has left the cache" find "$CACHE" -name '*-dev-*'
+dev start sim > /dev/null
+check "with its objects" ctl get deployment web
+dev stop sim
 check_text "--from does not replace its objects" 'would replace its objects' "$(dev --name sim --from state)"
-mv "$CACHE/clusters/sim/master-1" "$CACHE/away"
+mv "$STATE/clusters/sim/master-1" "$STATE/away"
 check_text "a missing store founds nothing" 'master-1 is missing' "$(dev start sim)"
-mv "$CACHE/away" "$CACHE/clusters/sim/master-1"
-folder=$(realpath "$CACHE/clusters/sim"); mv "$folder" "$CACHE/away"
+mv "$STATE/away" "$STATE/clusters/sim/master-1"
+folder=$(realpath "$STATE/clusters/sim"); mv "$folder" "$STATE/away"
 check_text "nor does a missing folder" 'named-dev-.* is missing' "$(dev --name sim)"
 user ln -s away "$folder"
 check_text "a folder that was moved is listed" '^sim +simulated .* stopped' "$(dev list)"
 dev --name sim > /dev/null
 check "and keeps its objects" ctl get deployment web
 dev stop sim
-rm "$CACHE/clusters/sim"; mv "$CACHE/away" "$CACHE/clusters/sim"
+rm "$STATE/clusters/sim"; mv "$STATE/away" "$STATE/clusters/sim"
 dev --name sim > /dev/null
 check "so does one in place of its link, as after cp -rL" ctl get deployment web
 dev stop sim
-rm "$folder"; mv "$CACHE/clusters/sim" "$folder"; user ln -s "../${folder##*/}" "$CACHE/clusters/sim"
-mv "$CACHE/clusters/sim/options.json" "$CACHE/away"
+rm "$folder"; mv "$STATE/clusters/sim" "$folder"; user ln -s "../${folder##*/}" "$STATE/clusters/sim"
+mv "$STATE/clusters/sim/options.json" "$STATE/away"
 check_text "a folder of an earlier release is left to delete" 'earlier release; `troupe dev delete sim`' "$(dev --name sim)"
-mv "$CACHE/away" "$CACHE/clusters/sim/options.json"
-: > "$CACHE/clusters/sim/options.json"
+mv "$STATE/away" "$STATE/clusters/sim/options.json"
+: > "$STATE/clusters/sim/options.json"
 check_text "a damaged record is named" 'options.json is damaged' "$(dev --name sim)"
-check "and deletes nothing" test -d "$CACHE/clusters/sim/master-1"
+check "and deletes nothing" test -d "$STATE/clusters/sim/master-1"
 check "delete removes a stopped cluster" dev delete sim
-check_empty "with its folder" find "$CACHE" -maxdepth 1 -name '*-dev-*'
+check_empty "with its folder" find "$STATE" -maxdepth 1 -name '*-dev-*'
 
 # ---- the computer's folders and ports -----------------------------------------------------------------------------
 user sh -c 'mkdir src other linked; echo linked > linked/file; ln -s "$PWD/linked" src/absolute; echo mounted > src/file; echo served > other/file'
@@ -70,8 +77,10 @@ done
 ip netns exec "$LAB-h1" python3 "$here/tests/e2e/image_server.py" 127.0.0.1 5001 "$here/build/images/busybox.tar" 64 2> /dev/null & JOBS+=($!)
 for port in 5002 5003; do ip netns exec "$LAB-h1" python3 -m http.server -b 127.0.0.1 -d other $port > /dev/null 2>&1 & JOBS+=($!); done
 cluster=shop
-check "a cluster with containers starts" dev --containers --nodes=2 --name shop --mount src/ --mount src/absolute --local-port 5001 --local-port 5002 --local-port 5004
+user cp "$WORK"/bin/troupe{,ctl} .
+check "a cluster with containers starts" user env PATH="$PWD:/usr/bin:/bin" troupe dev --containers --nodes=2 --name shop --mount src/ --mount src/absolute --local-port 5001 --local-port 5002 --local-port 5004
 check "a mounted link leads to its folder on a node" shows linked at troupe dev shell node-1 -- cat "$PWD/src/absolute/file"
+check_text "a node has troupe of the home folder, but no other file of it" '^src troupe troupectl$' "$(at troupe dev shell node-1 -- ls "$PWD" | grep -vx linked | xargs)"
 check_empty "all its machines have their label" ctl get nodes -l '!troupe.io/dev-machine' -o name
 ctl apply -f - > /dev/null << END
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
@@ -123,7 +132,7 @@ check_text "without a cgroup, top shows no zeros" '^[^0]*$' "$(ctl top pods --no
 
 # ---- faults -------------------------------------------------------------------------------------------------------
 ctl chaos power-off node/node-1 --for=10m > /dev/null
-await 30 shows 'node-1 master off' cat "$CACHE/clusters/shop/states"
+await 30 shows 'node-1 master off' cat "$STATE/clusters/shop/states"
 soon "without a master, a node port leads to another machine" fetch 30080
 check "a machine can still be unplugged" ctl chaos unplug node/node-2 --for=1s
 check "and the master be switched on" ctl chaos resume node/node-1
@@ -145,14 +154,14 @@ soon "and returns" shows kept ctl exec p -- cat /v/file
 at troupe dev shell node-1 -- troupe down > /dev/null
 check "so can the only master" ctl chaos power-off node/node-1 --for=1s
 await 90 ctl exec p -- true
-state() { grep "^node-2 worker $1" "$CACHE/clusters/shop/states"; }
+state() { grep "^node-2 worker $1" "$STATE/clusters/shop/states"; }
 ctl apply -f - > /dev/null <<< '{apiVersion: chaos.troupe.io/v1, kind: Experiment, metadata: {name: overlap}, spec: {duration: 10m, faults: [
     {name: long, action: unplug, targets: [node/node-2], for: 10m}, {name: short, action: unplug, targets: [node/node-2], for: 100ms}]}}'
 await 90 ctl wait experiment/overlap --for=jsonpath='{.status.faults[1].outcome}'=Made --timeout=5s
 await 30 prints_no_line '^x-overlap-2' ctl chaos list
 check "the end of a short fault leaves a longer one on" state unplugged
 ctl chaos power-off node/node-2 --for=1s > /dev/null
-await 30 state off; await 30 prints_no_line '^node-2 worker off' cat "$CACHE/clusters/shop/states"
+await 30 state off; await 30 prints_no_line '^node-2 worker off' cat "$STATE/clusters/shop/states"
 check "also after a boot" state unplugged
 ctl delete experiment overlap > /dev/null
 soon "until that one is cleared" state up
@@ -198,7 +207,7 @@ kill "${JOBS[0]}"
 ctl exec p -- rm -f /v/end
 await 30 ctl chaos pause pods/default/p --for=1h
 dev stop shop > /dev/null &
-await 30 test -e "$CACHE/clusters/shop/stopping"; wait_s 1
+await 30 test -e "$STATE/clusters/shop/stopping"; wait_s 1
 check "a second stop waits for the first" dev stop shop
 wait $! || not_ok "the first stop succeeds"
 check "with all its processes" has_no_process
@@ -207,14 +216,14 @@ soon "its frozen pod had time to end, and has its claim and its image" shows 'ke
 soon "its folder and its ports" fetch 30080
 soon "which lead to the same Services" shows ':8081 ' port_of old
 dev stop shop > /dev/null &
-await 30 test -e "$CACHE/clusters/shop/stopping"
+await 30 test -e "$STATE/clusters/shop/stopping"
 check "a start waits for a stop" dev start shop
 wait $! || not_ok "the stop succeeds"
 soon "and then runs" fetch 30080
 await 30 ctl chaos pause pods/default/p --for=1h
-before=$(< "$CACHE/clusters/shop.lock"); on h1 kill -KILL "$before"
+before=$(< "$STATE/clusters/shop.lock"); on h1 kill -KILL "$before"
 check "a start also waits for the shutdown after a kill of the first process" dev start shop
-check_changed "and makes a new one" "$before" "$(< "$CACHE/clusters/shop.lock")"
+check_changed "and makes a new one" "$before" "$(< "$STATE/clusters/shop.lock")"
 soon "which runs" fetch 30080
 kill_all
 mv src moved
@@ -228,4 +237,4 @@ check_text "a start says that its address is taken" 'another cluster has 127.0.0
 dev delete first; dev stop shop; dev start shop > /dev/null
 soon "a cluster keeps its address" shows '127.0.0.2:30080' at troupe dev ports
 check "delete ends it" dev delete shop
-check_empty "and removes its folder" find "$CACHE" -maxdepth 1 -name '*-dev-*'
+check_empty "and removes its folder" find "$STATE" -maxdepth 1 -name '*-dev-*'

@@ -6,12 +6,12 @@ tools=$("$here/tests/fetch_cluster_tools" 2>&1) || { skip "PostgreSQL" "$tools";
 . "$here/tests/e2e/dev.sh"
 . "$here/tests/e2e/rootless.sh"
 allow_containers; give_images pause busybox
-# The cache moves to a disk whose page cache can be lost.
-mv .cache "$WORK/h1/data/cache"; ln -s "$WORK/h1/data/cache" .cache
+# The folder of named clusters moves to a disk whose page cache can be lost.
+user mkdir -p .local; mv .local "$WORK/h1/data/local"; ln -s "$WORK/h1/data/local" .local
 give_disk h1 || exit 1
-sync -f .cache/
+sync -f .local/
 
-ctl() { user env TROUPE_SOCKET="$CACHE/clusters/shop/troupe.sock" troupectl "$@"; }
+ctl() { user env TROUPE_SOCKET="$STATE/clusters/shop/troupe.sock" troupectl "$@"; }
 sql() { ctl exec db-0 -- psql -h 127.0.0.1 -d postgres -qAtc "$1"; }
 signal_all() { on h1 sh -c 'kill "-$0" $(pgrep -u 65534)' "$1" 2> /dev/null; } # SIGNAL
 has_rows() { [ "$(sql 'select count(*) from orders')" = "$1" ]; } # COUNT

@@ -221,10 +221,13 @@ check_text "nor a class that has got another provisioner" 'need the provisioner 
 
 # ---- keys ---------------------------------------------------------------------------------------------------------
 ctl apply -f - > /dev/null <<< "{apiVersion: admissionregistration.k8s.io/v1, kind: MutatingWebhookConfiguration, metadata: {name: idle}}"
+t m1 snapshot save "$WORK/sealed.snap" > /dev/null
+check_text "a snapshot is rehearsed like a backup, without the Secrets that it has no key for" 'idle is left out.*Secrets are left out.*namespace/shop' \
+    "$(on m1 env PATH="$BIN:$PATH" troupe dev --from "$WORK/sealed.snap" -- troupectl get namespace shop -o name 2>&1 | tr '\n' ' ')"
+t m1 rotate secrets --off > /dev/null
 ctl create secret generic -n shop old --from-literal=word=abracadabra > /dev/null; ctl delete -n shop secret/old > /dev/null
 in_store() { t m1 snapshot save "$WORK/now.snap" > /dev/null && grep -c "$1" "$WORK/now.snap"; }
 check "a deleted Secret is in the store" in_store abracadabra
-check_text "a snapshot is rehearsed like a backup" 'idle is left out' "$(on m1 env PATH="$BIN:$PATH" troupe dev --from "$WORK/now.snap" -- true 2>&1)"
 check "the key of Secrets is rotated" t m1 rotate secrets
 check_text "which encrypts the deleted one" '^0$' "$(in_store abracadabra)"
 check "and rotated again" t m1 rotate secrets
@@ -252,7 +255,9 @@ $(ctl get validatingwebhookconfiguration guard -o json | jq -c 'del(.metadata.ui
 END
     for i in \$(seq 50); do troupectl create job j\$i --image=x; sleep 0.1; done")"
 check_text "a restore of that file leaves the webhook out, too" 'guard is left out.*job.batch/j created' \
-    "$(on m1 env PATH="$BIN:$PATH" troupe dev -- sh -ec "troupe dev restore $WORK/real.backup; troupectl create job j --image=x" 2>&1 | tr '\n' ' ')"
+    "$(rehearse "troupe dev restore $WORK/real.backup; troupectl create job j --image=x")"
+check_text "a cluster with a network refuses the file" 'state of a real cluster.*troupe dev --from.*"shop" not found' \
+    "$(on m1 env PATH="$BIN:$PATH" troupe dev -- sh -c "troupe dev restore $WORK/real.backup; troupectl get namespace shop" 2>&1 | tr '\n' ' ')"
 
 # ---- erasing; limits ----------------------------------------------------------------------------------------------
 ctl create secret generic -n shop old > /dev/null; ctl delete -n shop secret/old > /dev/null
@@ -270,7 +275,7 @@ check "a namespace that deletes much loses its oldest copies" until_true 30 prin
 check_text "and others keep theirs" 'configmap/small.*configmap/c84' "$(undelete)"
 host_add m2 13; images; lab_kubelet m2
 # shellcheck disable=SC2046
-check "a second master joins" cluster m2 join $(t m1 token create | join_line) --master
+check "a second master joins" cluster m2 join $(t m1 token create --master | join_line) --master
 await 60 ctl_on m2 get namespace default
 check "each master can erase" t m1 undelete --erase configmap/c84 -n loud --yes
 check "and bring back, also as a follower" t m2 undelete configmap/small --yes
