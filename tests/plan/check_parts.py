@@ -30,6 +30,12 @@ class Tables(unittest.TestCase):
             self.assertEqual([part.name for part in labs if not part.cpu_s], [], "these labs have no budget")
             self.assertLessEqual(sum(part.cpu_s or 0 for part in labs), most, f"move a check of tier {tier} to a later one")
 
+    def test_the_first_command_installs_what_changes_the_compilers_command(self) -> None:
+        """Otherwise scripts/test would compile everything again after scripts/up."""
+        build_group = read("scripts/packages").split('[build]="')[1].split('"')[0].split()
+        self.assertIn("find_program(CCACHE ccache)", read("CMakeLists.txt"))
+        self.assertIn("ccache", build_group)
+
     def test_each_part_fits_into_a_shard(self) -> None:
         self.assertEqual([part.name for part in PARTS if (part.wall_s or 0) > SHARD_S * 2 // 3], [])
 
