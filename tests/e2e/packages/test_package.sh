@@ -91,13 +91,16 @@ check "the data are left" inside test -d /var/lib/troupe/store -a -e /etc/troupe
 check "install again" on_machine "$install /debs/next/*.deb && systemctl start troupe"
 until_true 30 answers > /dev/null && ok "the same service answers again" || not_ok "the same service answers again"
 inside cp /var/lib/dpkg/info/troupe.postrm /root/
+kept="/var/lib/troupe/volumes/a/file /var/lib/troupe/backups/a.backup /var/lib/troupe/pki/keyring /etc/troupe/backup.env"
+on_machine "mkdir -p /var/lib/troupe/volumes/a /var/lib/troupe/backups && touch $kept"
 check "purge" on_machine "dpkg -P troupe"
-check "data and configuration are gone" on_machine "! ls -d /var/lib/troupe /etc/troupe /run/troupe 2> /dev/null"
-disk=/var/lib/troupe/volumes
-check "a purge deletes nothing on a disk that is mounted in the data folder" on_machine "mkdir -p $disk && mount -t tmpfs disk $disk && touch $disk/file &&
-    DPKG_MAINTSCRIPT_PACKAGE=troupe /root/troupe.postrm purge && ls $disk/file"
-check "nor in a folder that is bound below the others" on_machine "umount $disk && mkdir -p /root/kept /var/lib/troupe/pods/u && touch /root/kept/file &&
-    for dir in /etc/troupe/a /run/troupe/b /var/log/pods/n_p_u/c; do mkdir -p \$dir && mount --bind /root/kept \$dir || exit; done &&
-    DPKG_MAINTSCRIPT_PACKAGE=troupe /root/troupe.postrm purge && ls /root/kept/file && ! ls -d /var/lib/troupe 2> /dev/null"
+check "it keeps the volumes, the backups and what opens them" on_machine "ls $kept"
+check "and removes the sockets" on_machine "test ! -e /run/troupe"
+check "a purge deletes nothing in a folder that is bound below those" on_machine "mkdir -p /root/kept /var/lib/troupe/pods/u && touch /root/kept/file &&
+    for dir in /run/troupe/b /var/log/pods/n_p_u/c; do mkdir -p \$dir && mount --bind /root/kept \$dir || exit; done &&
+    DPKG_MAINTSCRIPT_PACKAGE=troupe /root/troupe.postrm purge && ls /root/kept/file && umount /run/troupe/b /var/log/pods/n_p_u/c"
+check "install once more" on_machine "$install /debs/next/*.deb && systemctl start troupe"
+check "the same service answers after a purge" until_true 60 answers
+check "purge again" on_machine "dpkg -P troupe"
 check "the client still works" on_machine "troupectl version --client && dpkg -P troupectl"
 [ "$FAILURES" = 0 ] || inside journalctl -u troupe -n 40 --no-pager -o cat | sed 's/^/#   /'
