@@ -8,6 +8,7 @@
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
+#include "cli/troupe/upgrade/changed_defaults.h"
 #include "cli/troupe/view/status_query.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/version.h"
@@ -112,10 +113,23 @@ static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t
     return err ? why_wrap(why, err, "it would not start") : ERR_OK;
 }
 
+// The next step comes first, because a long reason is cut. `all` gets each finding.
+static err_t check_defaults(arena_t *arena, const topology_t *t, text_t *all, why_t *why) {
+    changed_defaults_find(arena, t, all);
+    if (!all->len) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the safer defaults of " TROUPE_VERSION " would stop something that works now. "
+                   "Change it, or accept that on this machine: sudo touch "
+                   "%s/" CHANGED_DEFAULTS_ACCEPTED "\n%.*s",
+                   t->vars.config, (int)all->len - 1, all->at);
+}
+
 err_t upgrade_check_start(arena_t *arena, const topology_vars_t *vars, text_t *warnings,
                           why_t *why) {
     topology_t topology;
-    return check_start(arena, vars, &topology, warnings, why);
+    text_t findings = {.arena = arena};
+    const err_t err = check_start(arena, vars, &topology, warnings, why);
+    return err ? err : check_defaults(arena, &topology, &findings, why);
 }
 
 err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) {
@@ -126,6 +140,11 @@ err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) {
     if (err) return err;
     printf("It accepts the configuration%s\n%s", warnings.len ? ", with warnings:" : ".",
            text_str(&warnings));
+    text_t findings = {.arena = arena};
+    err = check_defaults(arena, &topology, &findings, why);
+    if (err && !strstr(why->text, arena_strndup(arena, findings.at, findings.len - 1)))
+        printf("All that would fail:\n%s", findings.at);
+    if (err) return err;
     return role_is_in(&topology, "store") ? check_member(o, arena, why)
                                           : check_worker(&topology, arena, why);
 }

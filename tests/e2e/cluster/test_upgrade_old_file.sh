@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
-# A cluster of release 0.3.0, which is built from git, is upgraded by its own `troupe upgrade FILE`, and goes back.
+# A cluster of release 0.4.0, which is built from git, is upgraded by its own `troupe upgrade FILE`, and goes back.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/bare.sh
 . "$here/tests/e2e/bare.sh"
-RELEASE=769a3ab0 PROGRAMS=$BIN
+# shellcheck disable=SC2034
+RELEASE=64633466 PROGRAMS=$BIN BARE_KUBELET= # its pods run on a stand-in, which that release takes without a setting
 bare_new
 OLD=$("$here/tests/build_released" $RELEASE 2> "$WORK/build.log")
 case $? in
@@ -32,27 +33,24 @@ before=$(containers)
 all_have() { [ "$(for h in "${HOSTS[@]}"; do bare_version "$h"; done | uniq)" = "$(name_of "$1")" ]; } # FILE
 
 # ---- there and back -----------------------------------------------------------------------------------------------------
+printf '{apiVersion: apiserver.config.k8s.io/v1, kind: AuthenticationConfiguration, jwt: [{issuer: {url: "https://127.0.0.1:9", audiences: [a]},
+    claimMappings: {username: {claim: sub, prefix: ""}}}]}\n' > "$WORK/m1/root/etc/troupe/logins.yaml"
+await 60 t m1 config set authenticationConfig=/etc/troupe/logins.yaml
+await 90 t m1 upgrade --check
+said=$(t m1 upgrade $FILE | tr '\n' ' ')
+check_text "the upgrade stops, since a login could fail" 'safer defaults.*touch /etc/troupe/accept-0.5.*logins by https://127.0.0.1:9' "$said"
+check "before any change" all_have old
+for h in m1 m2 m3; do touch "$WORK/$h/root/etc/troupe/accept-0.5"; done
 check_text "the old command upgrades all machines" '^All machines run the new version' "$(t m1 upgrade $FILE)"
 check "which then have it" all_have troupe
+check_same "no container was restarted" "$before" "$(containers)"
+check "a new pod still gets the stand-in that its node has used" eval 'ctl rollout restart daemonset/web && ctl rollout status daemonset/web --timeout=120s'
+before=$(containers)
 check "the next upgrade" t m2 upgrade /files/second
-check_text "is an object" '^Succeeded$' "$(ctl get upgrades.troupe.io -o 'jsonpath={.items[*].status.phase}')"
 for h in w1 m3 m2 m1; do
     await 60 t m1 upgrade --check
     check "$h goes back" bare "$h" sh -c '/files/old install && troupe down && troupe up -d'
 done
 check "all machines have the old version" all_have old
 check "which accepts the data" until_true 60 t m1 upgrade --check
-
-# ---- the old command is cut off -----------------------------------------------------------------------------------------
-t m1 upgrade $FILE > "$WORK/upgrade.out" &
-command=$!
-await 300 grep -q '^m2: restarting' "$WORK/upgrade.out"
-# shellcheck disable=SC2016
-bare m1 sh -c 'kill -HUP $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
-wait $command
-await 90 t m1 upgrade --check
-said=$(t m1 upgrade $FILE)
-check_text "the new command needs no object among old masters" '^This command makes the upgrade itself.*older release' "$said"
-check_text "it keeps the backup of the old one" '^keeping the backup' "$said"
-check "and finishes its work" all_have troupe
 check_same "no container was restarted" "$before" "$(containers)"

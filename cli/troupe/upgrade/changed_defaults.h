@@ -1,0 +1,11 @@
+// changed_defaults - finds what works with release 0.4.0 and would fail with this release's safer
+// defaults, so that an upgrade stops before it changes anything.
+#pragma once
+#include "cli/troupe/topology/topology.h"
+
+// In the configuration folder: the user accepts these changes. The packages' preinst knows it, too.
+#define CHANGED_DEFAULTS_ACCEPTED "accept-0.5"
+
+// Adds a line for each site, address, login, webhook or start that would fail, and for what cannot
+// be read. Adds none if the machine has run this release, or the user has accepted the changes.
+void changed_defaults_find(arena_t *arena, const topology_t *topology, text_t *findings);
