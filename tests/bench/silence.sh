@@ -50,7 +50,7 @@ for i in $(seq "$masters"); do host_with_disk "m$i" $((10 + i)); done
 images || exit 1
 troupe single up -d --data "$WORK/single/data" --run-dir "$WORK/single/run" --config-dir "$WORK/single/config" \
     --node single --node-ip "${IP_OF[single]}" > /dev/null || exit 1
-[ "$masters" = 0 ] || line=$(cluster m1 init | join_line)
+[ "$masters" = 0 ] || line=$(cluster m1 init --master-token | join_line)
 # shellcheck disable=SC2086
 for i in $(seq 2 "$masters"); do cluster "m$i" join $line --master > /dev/null || exit 1; done
 for h in "${HOSTS[@]}"; do await 30 ctl_on "$h" wait --for=condition=Ready "node/$h" --timeout=5s || exit 1; done

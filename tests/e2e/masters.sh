@@ -58,7 +58,7 @@ masters_start() {
 masters_join() {
     local h line
     for h in "${HOSTS[@]}"; do rm -r "$WORK/$h/config"/{keys,topology.yaml}; done
-    line=$(cluster m1 init --node master-1 | join_line)
+    line=$(cluster m1 init --master-token --node master-1 | join_line)
     for h in "${HOSTS[@]:1}"; do
         # shellcheck disable=SC2046,SC2086
         check "${NODE[$h]} joins" cluster "$h" join $line --node "${NODE[$h]}" $([[ $h = n* ]] || echo --master)

@@ -27,7 +27,7 @@ join() { # HOST FLAGS…
 voters_are() { [ "$(at "$1" troupe member list | grep -cw voter)" = "$2" ]; } # HOST COUNT
 
 BOOTED=m1
-out=$(inside troupe init 2>&1)
+out=$(inside troupe init --master-token 2>&1)
 line=$(join_line <<< "$out")
 [ -n "$line" ] && ok "init prints the line for the others" || { not_ok "init prints the line for the others: $out"; exit 1; }
 join m2 --master; join m3 --master; join w1; join w2
@@ -42,7 +42,7 @@ BOOTED=m2
 check "a master is lost, and changes go on" until_true 15 ctl scale deployment web --replicas=6
 check_text "no other may fail" '0 of 3 members may still fail' "$(wait_s 4; inside troupe status)"
 check "it is removed" ctl delete machine m1 --timeout=30s
-line=$(inside troupe token create | join_line)
+line=$(inside troupe token create --master | join_line)
 join m4 --master
 until_true 30 voters_are m2 3 > /dev/null && ok "three masters vote again" || not_ok "three masters vote again"
 check "all pods run" ctl rollout status deployment/web --timeout=60s

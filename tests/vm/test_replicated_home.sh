@@ -35,7 +35,7 @@ mkdir -p "$WORK/vm/files/old"
 strip -o "$WORK/vm/files/old/troupe" "$OLD/troupe"
 pair_boot
 for name in w1 w2; do guest $name 'cp /old/troupe /usr/bin' > /dev/null; done
-line=$(guest w1 'troupe init --workload --timeouts patient' | join_line)
+line=$(guest w1 'troupe init --master-token --workload --timeouts patient' | join_line)
 pair_set_clocks
 vm_needs "a second master joins" guest w2 "troupe join $line --master --workload"
 vm_needs "it votes" settles has_voters 2

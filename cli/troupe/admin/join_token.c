@@ -64,7 +64,7 @@ void join_token_print(text_t *out, const join_token_t *t) {
         text_addf(out, "  description: \"" REPLACES "%s\"\n", t->replaced_name);
     else
         text_addf(out, "  description: for `troupe join`\n  " GROUPS_KEY ": %s\n",
-                  t->is_for_workers ? JOIN_GROUP_WORKERS : JOIN_GROUP_ANY);
+                  t->adds_masters ? JOIN_GROUP_ANY : JOIN_GROUP_WORKERS);
     char end[TIME_TEXT_MAX];
     if (t->ends_wall_ms)
         text_addf(out, "  expiration: \"%s\"\n", rfc3339_of_ms(t->ends_wall_ms, end));

@@ -19,7 +19,7 @@
 typedef struct {
     char token[BOOTSTRAP_TOKEN_LEN + 1];
     int64_t ends_wall_ms; // 0: never
-    bool is_for_workers;  // only
+    bool adds_masters;    // and witnesses; else it adds only workers
     // With these it can only take the place of that machine.
     const char *replaced_name, *replaced_role;
 } join_token_t;

@@ -27,12 +27,14 @@ typedef struct {
     topology_vars_t vars;
     const char *address, *api_address, *timeouts_name;
     const timeouts_t *timeouts; // NULL: they stay as they are
-    bool workload, help;
+    bool workload, master_token, help;
 } init_args_t;
 
 static const option_t options[] = {
     {"workload", 0, OPTION_FLAG, offsetof(init_args_t, workload), NULL,
      "this master runs ordinary pods, too"},
+    {"master-token", 0, OPTION_FLAG, offsetof(init_args_t, master_token), NULL,
+     "the printed line also adds masters and witnesses"},
     {"address", 0, OPTION_STRING, offsetof(init_args_t, address), "HOST",
      "where other machines reach this one [the node's address]"},
     {"api-address", 0, OPTION_STRING, offsetof(init_args_t, api_address), "HOST",
@@ -143,6 +145,7 @@ static err_t make_token(arena_t *arena, const init_args_t *a, const machine_entr
     join_token_t token;
     err_t err = join_token_new(&token, why);
     token.ends_wall_ms = clock_wall_ms() + TOKEN_MS;
+    token.adds_masters = a->master_token;
     if (!err) err = admin_connect(&a->vars, READY_MS, &client, why);
     if (!err) err = add_self(client, arena, self, why);
     if (!err && *api.host) err = api_address_set(client, arena, api, why);
@@ -174,10 +177,14 @@ static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
     if (!err) err = make_token(arena, a, &self, api, &line, why);
     if (err) return err;
     printf("%s is the first master of the cluster.\n\n"
-           "On each further machine, with --master for a master:\n\n    sudo %s\n\n"
+           "%s:\n\n    sudo %s\n\n"
            "The token is valid for 24 hours; `troupe token create` makes another one.\n"
+           "With --master, that command makes one that also adds masters.\n"
            "For kubectl: export KUBECONFIG=%s/admin.conf\n",
-           self.name, line, a->vars.config);
+           self.name,
+           a->master_token ? "On each further machine, with --master for a master"
+                           : "On each worker",
+           line, a->vars.config);
     if (!a->workload)
         printf("Without --workload, a new master takes no ordinary pods. To change that:\n"
                "troupectl taint node %s node-role.kubernetes.io/control-plane-\n",

@@ -217,8 +217,8 @@ static err_t refused(arena_t *arena, const https_answer_t *answer, why_t *why) {
                        "a new one");
     if (answer->code == 403)
         return why_set(why, ERR_PERMISSION,
-                       "this token is for workers only; `troupe token create` on a master makes "
-                       "one for masters");
+                       "this token is for workers only; `troupe token create --master` on a master "
+                       "makes one for masters and witnesses");
     return why_set(why, answer->code == 409 ? ERR_CONFLICT : ERR_UNAVAILABLE, "%s",
                    *message ? message : text_str(&answer->body));
 }

@@ -12,14 +12,16 @@ enum { WORDS_MAX = 64, CONNECT_WAIT_MS = 3000, TTL_DEFAULT_H = 24 };
 typedef struct {
     topology_vars_t vars;
     const char *ttl, *address, *replaced;
-    bool worker_only, help;
+    bool master, worker_only, help;
 } token_args_t;
 
 static const option_t options[] = {
     {"ttl", 0, OPTION_STRING, offsetof(token_args_t, ttl), "DURATION",
      "create: how long it is valid; 0: without end [24h]"},
+    {"master", 0, OPTION_FLAG, offsetof(token_args_t, master), NULL,
+     "create: it also adds masters and witnesses, so it has an administrator's rights"},
     {"worker-only", 0, OPTION_FLAG, offsetof(token_args_t, worker_only), NULL,
-     "create: it cannot make masters and witnesses"},
+     "create: it cannot make masters and witnesses [default]"},
     {"replace", 0, OPTION_STRING, offsetof(token_args_t, replaced), "NAME",
      "create: it only takes the place of this lost or damaged machine"},
     {"address", 0, OPTION_STRING, offsetof(token_args_t, address), "HOST[:PORT]",
@@ -69,7 +71,7 @@ static err_t create(client_t **client, arena_t *arena, const token_args_t *args,
     if (!err) err = machine_ports_open(client, arena, &args->vars, why);
     if (err) return err;
     if (ttl_ms) token.ends_wall_ms = clock_wall_ms() + ttl_ms;
-    token.is_for_workers = args->worker_only;
+    token.adds_masters = args->master;
     const replace_line_t replaced = {.name = args->replaced,
                                      .address = address,
                                      .ends_wall_ms = token.ends_wall_ms};
@@ -119,7 +121,7 @@ err_t cmd_token(int argc, char **argv, why_t *why) {
     if (args.help)
         return cmd_help(
             "troupe token create | list | delete TOKEN… [OPTIONS]",
-            "create  makes a token and prints the line to type on a new machine. On a\n"
+            "create  makes a token and prints the line to type on a new worker. On a\n"
             "        cluster of `troupe up`, the first one opens the ports 6440 and 6441\n"
             "list    shows the tokens and when they expire\n"
             "delete  makes tokens invalid. A token may be named by its first six "
@@ -130,8 +132,10 @@ err_t cmd_token(int argc, char **argv, why_t *why) {
     bool is_delete = len > 1 && streq(words[0], "delete");
     if (!is_create && !is_list && !is_delete)
         return why_set(why, ERR_USAGE, "say `create`, `list`, or `delete` and tokens");
-    if (args.replaced && (!is_create || args.worker_only || !*args.replaced))
-        return why_set(why, ERR_USAGE, "--replace takes a name, `create`, and no --worker-only");
+    if (args.master + args.worker_only + (args.replaced != nullptr) > is_create)
+        return why_set(why, ERR_USAGE,
+                       "--master, --worker-only and --replace: give one of them, with `create`");
+    if (args.replaced && !*args.replaced) return why_set(why, ERR_USAGE, "--replace takes a name");
     arena_t arena = {0};
     client_t *client = NULL;
     err = admin_vars_complete(&arena, &args.vars, why);

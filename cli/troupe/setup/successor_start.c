@@ -308,7 +308,7 @@ static void print_next_steps(const successor_t *s, const char *lines, const char
     if (!access(s->anew.kept, F_OK)) printf("the old data are in %s\n", s->anew.kept);
     printf("\nThe cluster serves again, with %s as its only master.\n", node);
     if (!join_line) return;
-    printf("\nOn each worker that runs and stays NotReady, and on further machines:\n\n"
+    printf("\nOn each worker that runs and stays NotReady, and on further workers:\n\n"
            "    sudo %s\n",
            join_line);
     if (*lines)

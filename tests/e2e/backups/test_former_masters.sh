@@ -18,7 +18,7 @@ old_masters_stop() { # WHEN
 }
 rejoin() { local h; for h in m2 m3; do check "$h returns by its line" join_with $h "$(replace_line $h <<< "$1")"; done; } # TEXT
 
-line=$(cluster m1 init | join_line)
+line=$(cluster m1 init --master-token | join_line)
 for h in m2 m3; do check "$h joins" join_with $h "$line" --master; done
 await 60 voters_are m1 3 || exit 1
 
@@ -27,7 +27,7 @@ check "a backup" t m1 backup "$WORK/backup"
 down m1 m2 m3
 said=$(t m4 restore "$WORK/backup" --node-ip "${IP_OF[m4]}" --yes)
 export CTL_HOST="m4"
-check "a new master joins the restored one" join_with m5 "$(join_line <<< "$said")" --master
+check "a new master joins the restored one" join_with m5 "$(t m4 token create --master | join_line)" --master
 await 60 voters_are m4 2 || exit 1
 old_masters_stop "after the restore"
 rejoin "$said"

@@ -26,7 +26,7 @@ sent() { snapshots m1 cluster | grep -o '"whole"' | wc -l; }
 files() { local h; for h in m1 m2 m3; do find "$WORK/$h/data/backups" -name '*.backup' | wc -l; done | xargs; }
 password() { sed -n "s/^RESTIC_PASSWORD='\(.*\)'$/\1/p" "$WORK/kept"; }
 
-read -ra line <<< "$(cluster m1 init | join_line)"
+read -ra line <<< "$(cluster m1 init --master-token | join_line)"
 cluster m2 join "${line[@]}" --master > /dev/null && cluster w1 join "${line[@]}" > /dev/null && await 60 voters_are 2 || exit 1
 ctl create namespace shop > /dev/null
 { ledger_claim a local-path; cat << 'Y'; } | ctl apply -n shop -f - > /dev/null
@@ -149,7 +149,7 @@ check "the volume is back" on w1 grep rows "$folder/table"
 rm "$WORK/new/config/backup.env"
 for h in m1 m3; do ctl_on new delete machine $h --timeout=60s > /dev/null; done
 host_add m4 14; lab_kubelet m4; images
-read -ra line <<< "$(troupe new token create --data "$WORK/new/data" --run-dir "$WORK/new/run" --config-dir "$WORK/new/config" | join_line | head -n 1)"
+read -ra line <<< "$(troupe new token create --master --data "$WORK/new/data" --run-dir "$WORK/new/run" --config-dir "$WORK/new/config" | join_line | head -n 1)"
 cluster m4 join "${line[@]}" --master > /dev/null; await 60 shows m4 "backupLocation +.$LOCATION."
 await 60 ctl_on m4 get node m4
 ctl_on new delete backups --all > /dev/null

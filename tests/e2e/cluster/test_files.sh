@@ -28,7 +28,7 @@ printf 'kind: Controllers\npodRange: 10.50.0.0/20\nnodeRangeBits: 25\nnodeSilent
 printf 'nameserver 127.0.0.53\n' > "$WORK/resolv.conf"
 on m1 sh -c "mount -t tmpfs run /run && mkdir -p /run/systemd/resolve && echo 'nameserver $NET.1' > /run/systemd/resolve/resolv.conf"
 ip netns exec "$LAB-lan" python3 "$here/tests/e2e/dns_server.py" "$NET.1" > /dev/null 2>&1 & JOBS+=($!)
-line=$(cluster m1 init --workload | join_line)
+line=$(cluster m1 init --master-token --workload | join_line)
 check "with right files it starts" test -n "$line"
 ctl apply --server-side -f - > /dev/null <<< "{apiVersion: v1, kind: ConfigMap, metadata: {name: managed}, data: {a: b}}"
 as_anna() { on m1 curl -fsk -m 10 -H 'Authorization: Bearer word-1' https://127.0.0.1:6443/api/v1/namespaces/default/configmaps; }

@@ -54,7 +54,7 @@ check_text "a user without the data folder" 'ports for machines are closed' \
 check "nothing was written" test ! -e "$CONFIG/topology.yaml"
 
 # ---- it grows ------------------------------------------------------------------------------------------
-read -ra line < <(cluster m1 token create | join_line)
+read -ra line < <(cluster m1 token create --master | join_line)
 check_text "the first token opens the ports" '^open: 6440 6441$' "$(ports m1)"
 check "m2 joins at once" cluster m2 join "${line[@]}" --master
 check "m3 joins" cluster m3 join "${line[@]}" --master

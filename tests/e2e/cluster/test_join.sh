@@ -29,6 +29,9 @@ check_text "init prints the line that others join with" '^m1.lab:6443 --token [a
 [ -n "$line" ] || { note "$out"; tail -n 20 "$WORK/m1/data/troupe.log"; exit 1; }
 until_true 10 is_ready m1 > /dev/null && ok "the master is Ready" || not_ok "the master is Ready"
 check "it keeps its data" ctl get configmap kept
+ctl create secret generic word --from-literal=a=sesame-in-a-secret > /dev/null; ctl create configmap word --from-literal=a=sesame-in-a-map > /dev/null
+check_text "a new cluster encrypts its Secrets" '^sesame-in-a-map$' "$(grep -rhoaE 'sesame-in-a-(secret|map)' "$WORK/m1/data/store" | sort -u | xargs)"
+check_text "and a snapshot names the key that it needs" 'need these keys.*: first-[0-9a-f]+\.' "$(troupe m1 snapshot save "$WORK/first.snap" --data "$WORK/m1/data" 2>&1)"
 check_text "init may be repeated, and keeps its --address" "join m1.lab:6443" "$(cluster m1 init 2>&1)"
 check_text "secrets are for root alone" '^600 600 600 700$' "$(stat -c %a "$WORK"/m1/config/{keys/m1.cert_secret,admin.conf} "$WORK"/m1/data/{pki/ca.key,store} | xargs)"
 
@@ -64,9 +67,11 @@ ctl wait --for=condition=Ready pod/inside --timeout=20s > /dev/null
 check "a command runs in a pod of the worker without open ports" ctl exec inside -- sh -c :
 
 # ---- masters ---------------------------------------------------------------------------------------------------
-out=$(cluster m1 token create --worker-only 2>&1); any=$line; line=$(join_line <<< "$out")
-check_text "a token for workers makes no master" 'this token is for workers only' "$(join m2 --master 2>&1)"
-line=$any
+check_text "the line of init makes no master" 'for workers only; .troupe token create --master' "$(join m2 --master 2>&1)"
+line=$(cluster m1 token create | join_line)
+check_text "nor does the usual token" 'this token is for workers only' "$(join m2 --master 2>&1)"
+check_text "nor a witness" 'this token is for workers only' "$(join v --witness 2>&1)"
+line=$(cluster m1 token create --master | join_line)
 for h in m2 m3; do check "$h joins as a master" join $h --master --address $h.lab; done
 await 10 is_ready m2
 check "other API servers trust both gateways" cmp "$WORK"/m{1,2}/data/pki/front-proxy/ca.crt
@@ -83,7 +88,7 @@ power_cut m1
 export CTL_HOST=m2
 check "a master is lost, and the cluster goes on" until_true 10 ctl scale deployment web --replicas=4
 check "the lost one is removed" ctl delete machine m1 --timeout=20s
-out=$(cluster m2 token create 2>&1); line=$(join_line <<< "$out")
+out=$(cluster m2 token create --master 2>&1); line=$(join_line <<< "$out")
 check "another one takes its place" join m4 --master
 if took=$(until_true 20 voters_are 3); then ok "three masters vote again ($took ms)"; else not_ok "three masters vote again"; ctl get machines -o yaml | sed 's/^/#   /'; fi
 check "all pods run" ctl rollout status deployment/web --timeout=30s
@@ -137,7 +142,7 @@ check "without the former masters" test ! -e "$WORK/w2/config/machines/m2.cert"
 # ---- a line with a forwarded port, which another program has on the new master ------------------------------------
 host_add x2 31; lab_kubelet x2
 on x1 iptables -t nat -A PREROUTING -p tcp --dport 443 -d "${IP_OF[x1]}" -j REDIRECT --to-ports 6443
-line=$(cluster x1 token create --address "${IP_OF[x1]}:443" | join_line)
+line=$(cluster x1 token create --master --address "${IP_OF[x1]}:443" | join_line)
 touch "$WORK/port-taken"
 on x2 python3 -c 'import os, socket, sys, time
 s = socket.create_server(("", 443))

@@ -21,7 +21,7 @@ printf 'apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata, use
 printf '%s\n' "tokenFile: $own/tokens" "encryptionKeys: $own/keys.txt" "auditPolicy: $own/policy.yaml" 'certSANs: [api.example]' \
     "auditLog: $WORK/audit.log" > "$own/config.yaml"
 CTL_HOST=m1 MASTERS=(m1 m2)
-read -ra line < <(cluster m1 init | join_line)
+read -ra line < <(cluster m1 init --master-token | join_line)
 await 30 ctl create secret generic early --from-literal a=b
 
 # The cluster's first value must neither take the keys of config.yaml, nor keep them from a master that joins.
@@ -150,7 +150,7 @@ check "and its users with it" until_true 60 all_answer 401 third
 host_add m4 14; images || exit 1
 serves_at() { from_lan curl -sk -m "$(limit_s 5)" "https://${IP_OF[$1]}:$2/livez"; } # HOST PORT
 await 60 t m3 config set apiPort=7443 --force; await 60 serves_at m3 7443
-await 30 t m3 token create; read -ra line < <(t m3 token create | join_line)
+await 30 t m3 token create; read -ra line < <(t m3 token create --master | join_line)
 take_port m4 7443 "$WORK/shared-taken"; take_port m4 6443 "$WORK/default-taken"
 check_text "the join is refused while that port is in use" 'apiPort: .*has the port 7443' "$(cluster m4 join "${line[@]}" --master 2>&1)"
 check "and makes no Machine" prints_no_line '^m4' ctl get machines

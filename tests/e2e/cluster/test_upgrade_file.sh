@@ -12,7 +12,7 @@ export CTL_HOST=m1
 t() { bare "$1" troupe "${@:2}" 2>&1; } # HOST VERB…
 number=10
 for h in "${MASTERS[@]}" "${WORKERS[@]}"; do bare_add "$h" $((number += 1)); bare "$h" "$FILE" install > /dev/null; done
-read -ra line < <(t m1 init --workload | join_line)
+read -ra line < <(t m1 init --master-token --workload | join_line)
 for h in "${MASTERS[@]:1}"; do check "$h joins as a master" t "$h" join "${line[@]}" --master; done
 for h in "${WORKERS[@]}"; do check "$h joins" t "$h" join "${line[@]}"; done
 bare_objects | ctl create -f - > /dev/null

@@ -34,7 +34,7 @@ check "the master starts" t m1 up -d
 check "with its Secrets" ctl get secret word
 
 # ---- the first of two masters gives its data folder up
-read -ra line < <(t m1 token create | join_line)
+read -ra line < <(t m1 token create --master | join_line)
 check "a second master joins" cluster m2 join "${line[@]}" --master
 await 60 ctl wait --for=condition=StoreMember machine/m2 --timeout=10s
 on_new() { troupe m1 "$@" --data "$WORK/m1/new" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" 2>&1; } # VERB…

@@ -41,7 +41,7 @@ FORMS=(table-short table-missing current-missing current-empty manifest-missing 
 [ -z "${DAMAGE_QUICK:-}" ] || FORMS=(current-missing log-short)
 
 # ---- the only master
-line=$(cluster m1 init | join_line)
+line=$(cluster m1 init --master-token | join_line)
 fill first && t m1 backup > /dev/null || exit 1
 down m1; cp -a "$WORK/m1/data/store" "$WORK/sound"
 for form in "${FORMS[@]}"; do

@@ -237,7 +237,7 @@ check "and serves the cluster" until_true 60 db_is closed
 
 # ---- the first master of three loses its store
 voters_are() { [ "$(t m2 member list --timeout 3 | grep -cw voter)" = "$1" ]; }
-line=$(t m1 token create | join_line)
+line=$(t m1 token create --master | join_line)
 for i in 2 3; do
     host_add "m$i" $((20 + i)); lab_kubelet "m$i"
     # shellcheck disable=SC2086

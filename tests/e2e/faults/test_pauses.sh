@@ -19,7 +19,7 @@ lost_links() { cat "$WORK"/*/data/troupe.log | grep -c 'connection to .* lost'; 
 ready_since() { ctl get node "$1" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].lastTransitionTime}'; }
 
 # A busy test machine pauses by itself while the cluster starts.
-line=$(cluster m1 init --timeouts fixed | join_line)
+line=$(cluster m1 init --master-token --timeouts fixed | join_line)
 # shellcheck disable=SC2086
 for h in m2 m3; do check "$h joins" cluster $h join $line --master; done
 # shellcheck disable=SC2086

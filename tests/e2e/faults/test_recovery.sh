@@ -23,7 +23,7 @@ rebuild() { # HOST: the command waits for the member, so Troupe is started meanw
 }
 settings() { cat "$WORK"/m?/config/*.yaml | sha256sum; }
 
-line=$(cluster m1 init | join_line)
+line=$(cluster m1 init --master-token | join_line)
 # shellcheck disable=SC2086
 for h in m2 m3; do check "$h joins" cluster $h join $line --master; done
 await 60 voters_are m1 3 || exit 1

@@ -27,7 +27,7 @@ keeper() { # NODE [NAME]: a pod without a controller, and its claim
 
 for h in m1 m2 m3 w1; do machine $h; HOST_OF[$h]=$h; done
 CTL_HOST=m1
-line=$(cluster m1 init --workload | join_line)
+line=$(cluster m1 init --master-token --workload | join_line)
 for h in m2 m3; do check "$h joins" join_with $h "$line" --master --workload; done
 check "w1 joins" join_with w1 "$line"
 await 60 has_voters 3
@@ -101,7 +101,7 @@ check_text "a master that the majority needs is refused" 'must serve without thi
 check "and runs on with its store" until_true 60 ctl_on m3 create configmap still-there
 t b up -d > /dev/null
 
-machine v; check "a witness joins" join_with v "$(t m2 token create | join_line)" --witness
+machine v; check "a witness joins" join_with v "$(t m2 token create --master | join_line)" --witness
 await 60 eval 't m2 member list | grep -w witness'; end_host v; machine v2
 await 60 eval 't m2 status | grep "v does not answer"'
 check_text "it is replaced, too" 'v has everything and votes' "$(join_with v2 "$(line_for v)")"

@@ -24,7 +24,7 @@ echo "key1 $(printf '%032d' 7 | base64)" > "$WORK/secrets.keys"; chmod 600 "$WOR
 for h in m1 m2; do echo "{kind: ApiServer, encryptionKeys: $WORK/secrets.keys}" > "$WORK/$h/config/apiserver.yaml"; done
 printf '#!/bin/sh\nbasename "$1" >> %s/hooked; test ! -e %s/refuse\n' "$WORK" "$WORK" > "$WORK/hook"; chmod +x "$WORK/hook"
 settings "interval: 2s, keep: 2, hook: $WORK/hook"
-line=$(cluster m1 init | join_line)
+line=$(cluster m1 init --master-token | join_line)
 # shellcheck disable=SC2086
 check "a master joins" cluster m2 join $line --master
 # shellcheck disable=SC2086
@@ -276,7 +276,7 @@ t spare token delete "$token" > /dev/null
 for last in 112 113; do on m2 ip address add "$NET.$last/24" dev eth0; done
 on m2 iptables -t nat -A PREROUTING -d "$NET.113" -j DNAT --to-destination "$NET.112"
 # shellcheck disable=SC2046
-await 1 t m2 join $(join_line <<< "$said") --master --workload --node-ip "$NET.112" --address "$NET.113"
+await 1 t m2 join $(t spare token create --master | join_line) --master --workload --node-ip "$NET.112" --address "$NET.113"
 await 60 voters_are spare 2; down m2
 said=$(restore spare early)
 check_text "it gets a line with its role" 'troupe join .* --master --replace m2$' "$said"
@@ -284,7 +284,7 @@ check_text "so is a deleted user who has access again" 'have access again: anna\
 check_text "and a deleted join token" "are valid: .*${token:-none}" "$said"
 t m2 store rebuild --yes > /dev/null; t m2 up -d > /dev/null
 # shellcheck disable=SC2046
-check "it joins after its rebuild" t m2 join $(join_line <<< "$said") --master
+check "it joins after its rebuild" t m2 join $(t spare token create --master | join_line) --master
 await 60 voters_are spare 2 && await 60 ctl wait --for=condition=Ready node/m2 --timeout=30s
 check_text "with its --address and --node-ip" "^$NET.113 $NET.112\$" \
     "$(ctl get machine m2 -o 'jsonpath={.spec.address}') $(ctl get node m2 -o 'jsonpath={.status.addresses[0].address}')"

@@ -26,7 +26,7 @@ voters_are() { [ "$(t m1 member list --timeout 3 | grep -cw voter)" = "$1" ]; }
 echo "key1 $(printf '%032d' 7 | base64)" > "$WORK/m1/config/secrets.keys"; chmod 600 "$WORK/m1/config/secrets.keys"
 for h in m1 m2; do echo "{kind: ApiServer, encryptionKeys: $WORK/m1/config/secrets.keys}" > "$WORK/$h/config/apiserver.yaml"; done
 echo '{kind: Backup, interval: 0s, keep: 1}' > "$WORK/m1/config/backup.yaml"
-line=$(cluster m1 init | join_line)
+line=$(cluster m1 init --master-token | join_line)
 # shellcheck disable=SC2086
 check "a master joins" cluster m2 join $line --master
 await 60 voters_are 2 || exit 1

@@ -11,7 +11,7 @@ folders=(--data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/
 rotate=("$BIN/troupe" rotate "${folders[@]}" --timeout "$(limit_s 30)")
 both_vote() { [ "$(troupe m1 member list "${folders[@]}" --timeout 3 | grep -cE 'voter +[0-9]+ +0 ')" = 2 ]; }
 
-read -ra line <<< "$(cluster m1 init | join_line)"
+read -ra line <<< "$(cluster m1 init --master-token | join_line)"
 cluster m2 join "${line[@]}" --master > /dev/null && cluster w1 join "${line[@]}" > /dev/null && await 60 both_vote || exit 1
 ctl create secret generic login --from-literal=password=swordfish > /dev/null
 cp "$WORK/m1/data/pki/ca.crt" "$WORK/first.crt"

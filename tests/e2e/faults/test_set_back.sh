@@ -42,7 +42,7 @@ start_pod() { # SECONDS
 w1_is_ready() { ctl_on "$1" get node w1 | grep -w Ready; } # MASTER
 
 # ---- it knows no other master
-read -ra line < <(cluster m1 init | join_line)
+read -ra line < <(cluster m1 init --master-token | join_line)
 check "the worker joins" cluster w1 join "${line[@]}"
 check "the only master has a snapshot" take_snapshot m1
 for h in m2 m3; do check "master $h joins" cluster $h join "${line[@]}" --master; done

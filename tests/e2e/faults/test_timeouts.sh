@@ -17,7 +17,7 @@ runs_on() { [ "$(ready_on)" = "$*" ]; }
 check_text "init refuses a wrong name" 'unknown timeouts "slow": choose fast, standard, fixed or patient' "$(cluster m1 init --timeouts slow 2>&1)"
 check_empty "… before it writes anything" find "$WORK/m1/config" -name topology.yaml
 printf 'kind: ApiServer\ndefaultTolerationSeconds: 77\n' > "$WORK/m3/config/apiserver.yaml"
-line=$(cluster m1 init --timeouts patient | join_line)
+line=$(cluster m1 init --master-token --timeouts patient | join_line)
 # shellcheck disable=SC2086
 for h in m2 m3; do check "$h joins" cluster $h join $line --master; done
 # shellcheck disable=SC2086

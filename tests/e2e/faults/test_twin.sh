@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../lab.sh"
 lab_cluster 1
 host_add m2 13; lab_kubelet m2
-read -ra line < <(troupe m1 token create --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" | join_line)
+read -ra line < <(troupe m1 token create --master --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" | join_line)
 check "a second master joins" cluster m2 join "${line[@]}" --master
 as() { troupe "$2" "${@:3}" --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" 2>&1; } # ORIGINAL HOST VERB…
 clone() { # ORIGINAL LAST-BYTE

@@ -30,7 +30,7 @@ cut_power() { power_cut "$1"; rm -rf "${WORK:?}/$1/run"/*; host_power_on "$1"; }
 # ---- advice ------------------------------------------------------------------------------------------------------
 join() { # HOST
     local words
-    read -ra words < <(t "$(other_than "$1")" token create | join_line)
+    read -ra words < <(t "$(other_than "$1")" token create --master | join_line)
     [ "$1" = w1 ] || words+=(--master)
     t "$1" join "${words[@]}" --node "$1" > /dev/null
 }
@@ -308,7 +308,7 @@ mapfile -t STEPS < <(printf '%s\n' backup command command command command delete
     rot short_log unmount restore recover undelete move lose_volume lose_machine image set_back clone gap new_address | grep -E "${YEAR_ONLY:-.}")
 
 # ---- the year ----------------------------------------------------------------------------------------------------
-read -ra line < <(t m1 init --node m1 | join_line)
+read -ra line < <(t m1 init --master-token --node m1 | join_line)
 for h in m2 m3; do check "master $h joins" t $h join "${line[@]}" --master --node $h; done
 check "the worker joins" t w1 join "${line[@]}" --node w1
 ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ledger}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}'

@@ -119,7 +119,7 @@ soon "the worker has its master again" knows w1 m1
 soon "and is Ready" node_follows w1
 
 # ---- three masters -------------------------------------------------------------------------------------
-line=$(t m1 token create | join_line)
+line=$(t m1 token create --master | join_line)
 # shellcheck disable=SC2086
 check "m2 joins" t m2 join $line --master
 # shellcheck disable=SC2086

@@ -19,7 +19,7 @@ has_moved() { [[ $(owners) =~ m[^${1#m}] ]] && ask "$VIP"; } # FROM
 
 check_text "an address that is in use is refused" 'another machine has the address' "$(cluster m1 init --api-address "${IP_OF[m2]}" 2>&1)"
 check_text "so is one of another network" 'no other address in the subnet' "$(cluster m1 init --api-address 10.9.9.9 2>&1)"
-line=$(cluster m1 init --api-address "$VIP" --timeouts fixed | join_line)
+line=$(cluster m1 init --master-token --api-address "$VIP" --timeouts fixed | join_line)
 check "the API answers at its address" until_true 30 ask "$VIP"
 check "init can be typed again" cluster m1 init --api-address "$VIP"
 # shellcheck disable=SC2086

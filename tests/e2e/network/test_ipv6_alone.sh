@@ -26,7 +26,7 @@ mkdir "$WORK/wrong" && printf 'kind: Controllers\npodRange: 10.42.0.0/16\n' > "$
 check_text "ranges of two families are refused" 'not of the family of serviceRange' \
     "$(troupe m1 init --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/wrong" 2>&1)"
 check_text "so is an address for the API that is in use" 'another machine has' "$(t m1 init --api-address "${IP_OF[m2]}")"
-read -ra JOIN < <(t m1 init --workload --api-address $VIP | join_line)
+read -ra JOIN < <(t m1 init --master-token --workload --api-address $VIP | join_line)
 check "a second master joins" t m2 join "${JOIN[@]}" --master
 check "and a worker" t w1 join "${JOIN[@]}"
 check "all nodes are Ready" ctl wait --for=condition=Ready node --all --timeout="$(limit_s 30)s"

@@ -146,7 +146,7 @@ host_add m1 11; host_add m2 12; host_add m3 13; host_add w1 21
 images || exit 1
 rm "$WORK"/*/data/images/nginx.tar
 for h in "${HOSTS[@]}"; do give_disk "$h" && install_machine "$h" && mount_data "$h" && sync -f "$WORK/$h/data/" || exit 1; done
-read -ra line < <(at m1 troupe init --node-ip "${IP_OF[m1]}" | join_line)
+read -ra line < <(at m1 troupe init --master-token --node-ip "${IP_OF[m1]}" | join_line)
 for h in m2 m3; do check "master $h joins" at $h troupe join "${line[@]}" --master; done
 check "worker w1 joins" at w1 troupe join "${line[@]}"
 check "the API gets an address" at m1 troupe config set "apiAddress=$API"

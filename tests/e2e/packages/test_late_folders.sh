@@ -137,7 +137,7 @@ check "... until it is accepted" typed "troupe down; troupe accept data; troupe 
 start_over
 
 install_machine m2 12
-line=$(typed "troupe init" | join_line)
+line=$(typed "troupe init --master-token" | join_line)
 BOOTED=m2
 list_disk $DATA
 says "a replacement asks for a disk of fstab first" "not mounted" "troupe join $line --master --replace m2"

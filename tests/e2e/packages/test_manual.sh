@@ -71,7 +71,7 @@ on server troupe down
 # In the order of all pages, these meet the cluster of by-hand.md. So they are first typed on joined masters.
 type_on_joined_masters() { # PAGE…
     local pages=("$@") h line
-    line=$(on master-1 troupe init | join_line)
+    line=$(on master-1 troupe init --master-token | join_line)
     # shellcheck disable=SC2086
     for h in master-2 master-3; do check "$h joins" on $h troupe join $line --master; done
     await 60 on master-1 sh -c '[ "$(troupe member list | grep -cw voter)" = 3 ]'

@@ -9,7 +9,7 @@ export CTL_HOST=m1
 t() { bare "$1" troupe "${@:2}" 2>&1; } # HOST VERB…
 number=10
 for h in m1 m2 v; do bare_add "$h" $((number += 1)); bare "$h" "$FILE" install > /dev/null; done
-read -ra line < <(t m1 init | join_line)
+read -ra line < <(t m1 init --master-token | join_line)
 check "m2 joins as a master" t m2 join "${line[@]}" --master
 check "v joins as a witness" t v join "${line[@]}" --witness
 FIRST=$(bare_version v) SECOND=${FIRST%-*}-second

@@ -77,7 +77,6 @@ Test(join_answer, follows_from_a_token_that_the_api_server_accepts)
     cr_assert(bootstrap_token_is(token.token), "%s", token.token);
     snprintf(token.token, sizeof token.token, "abcdef.0123456789abcdef");
     token.ends_wall_ms = 1767225600000;
-    token.is_for_workers = true;
     join_token_print(&yaml, &token);
     const Core__Secret *secret = (const Core__Secret *)valid_object(&arena, text_str(&yaml));
     cr_expect(bootstrap_token_opens(secret, token.token, token.ends_wall_ms - 1));
