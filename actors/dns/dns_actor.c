@@ -432,7 +432,7 @@ static void settle(actor_t *me) {
     }
     if (!self->zone.is_synced || !self->is_changed) return;
     // Without the settings, the port of the Endpoints is not known.
-    const bool has_settings = network_follow_is_known(self->settings);
+    const bool has_settings = informer_is_synced(self->settings);
     self->is_changed = !has_settings;
     follow_settings(me, self);
     choose_address(me, self);

@@ -495,7 +495,7 @@ static void settle(actor_t *me) {
     health_sync_set_working(&self->health, me, !has_failed(self));
     bool is_real = !self->args->fake;
     if (is_real) proxy_parts_resume(&self->parts, me, self->args);
-    if (!network_follow_is_known(self->settings) || !informer_is_synced(self->services)) return;
+    if (!informer_is_synced(self->settings) || !informer_is_synced(self->services)) return;
     network_settings_t settings = network_follow_held(&self->held, self->settings);
     follow_mode(me, self, settings.service_mode);
     bool uses_nftables = is_real && choose_nftables(self, settings.service_mode);
@@ -718,7 +718,7 @@ const config_field_t proxy_config[] = {
     {"checkInterval", CONFIG_DURATION_MS, offsetof(proxy_args_t, check_interval_ms), 1000,
      24 * 3600 * 1000, "how often rules and routes are checked"},
     {"noRoutes", CONFIG_BOOL, offsetof(proxy_args_t, no_routes), 0, 0,
-     "do not make routes to other nodes' pods"},
+     "do not make routes to other nodes' pods, except with podNetwork=wireguard"},
     {NULL},
 };
 

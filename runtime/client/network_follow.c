@@ -8,10 +8,6 @@ informer_spec_t network_follow_spec(uint64_t tag) {
                              .shared = true};
 }
 
-bool network_follow_is_known(const informer_t *informer) {
-    return informer_is_synced(informer) || informer_is_refused(informer);
-}
-
 static const Core__ConfigMap *map_of(const informer_t *informer) {
     const record_t *record =
         informer_get(informer, NETWORK_SETTINGS_NAMESPACE, NETWORK_SETTINGS_NAME);

@@ -91,14 +91,11 @@ static void on_reply(actor_t *me, const message_t *msg, const void *body) {
     k->is_reported = true;
 }
 
-// A master of an earlier release does not show the namespace, and checks no watch. An API server is
-// announced before it is ready, so only a timer can bring the next question.
+// An API server is announced before it is ready, so only a timer can bring the next question.
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_cluster_t *k = module_state(me, MODULE_CLUSTER);
     k->is_asking = false;
-    if (failure->err == ERR_FORBIDDEN) confirm(me);
-    if (failure->err != ERR_FORBIDDEN)
-        actor_timer(me, msg->tag, actor_is_known(me, API_SERVER) ? KUBELET_RETRY_MS : UNREADY_MS);
+    actor_timer(me, msg->tag, actor_is_known(me, API_SERVER) ? KUBELET_RETRY_MS : UNREADY_MS);
 }
 
 static void on_timer(actor_t *me, uint64_t id) { ask(me); }

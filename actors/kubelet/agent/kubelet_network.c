@@ -50,7 +50,7 @@ bool kubelet_uses_own_network(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     const kubelet_network_t *k = module_state(me, MODULE_NETWORK);
     bool is_known =
-        !k->settings || network_follow_is_known(k->settings) || !is_empty(self->args.pod_range);
+        !k->settings || informer_is_synced(k->settings) || !is_empty(self->args.pod_range);
     return is_known && !k->is_changing && !k->has_plugin && !k->wants_plugin;
 }
 
@@ -217,7 +217,6 @@ static void settle(actor_t *me) {
     kubelet_network_t *k = module_state(me, MODULE_NETWORK);
     if (!k->settings) return;
     write_offer(me);
-    // After a refusal by a master of an earlier release, the node keeps its network.
     if (!informer_is_synced(k->settings)) return;
     pod_network_t setting = network_follow_settings(k->settings).pod_network;
     k->wants_wireguard = setting == POD_NETWORK_WIREGUARD;

@@ -125,7 +125,7 @@ static void on_up(actor_t *me, const Actor__Up *up) {
 
 static void settle(actor_t *me) {
     const informer_t *settings = state_of(me)->must_decide ? kubelet_network_settings(me) : NULL;
-    if (settings && network_follow_is_known(settings)) decide(me, settings);
+    if (settings && informer_is_synced(settings)) decide(me, settings);
 }
 
 const module_t kubelet_port_module = {.state_size = sizeof(kubelet_port_t),

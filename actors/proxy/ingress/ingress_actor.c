@@ -509,7 +509,7 @@ static void keep_ticking(actor_t *me, ingress_t *self) {
 
 static void settle(actor_t *me) {
     ingress_t *self = actor_state(me);
-    if (!network_follow_is_known(self->settings)) return;
+    if (!informer_is_synced(self->settings)) return;
     actor_set_ready(me, true); // a problem of HAProxy is a finding
     if (!network_follow_held(&self->held, self->settings).has_ingress) {
         gateway_api_follow_stop(&self->gateways, me);
@@ -665,5 +665,4 @@ const proxy_part_t ingress_part = {&ingress_actor, is_on, &ingress_kind, has_lef
 void ingress_remove(const char *run_dir) {
     char *folder CLEANUP(free_charp) = folder_of(run_dir);
     haproxy_process_remove(folder);
-    haproxy_process_unmark_ports(folder);
 }

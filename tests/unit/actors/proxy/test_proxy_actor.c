@@ -164,3 +164,45 @@ Test(proxy_actor, the_namespace_with_too_many_ports_loses_its_newest_services)
     end_world(&w);
     ASSERT_NO_LEAKS();
 }
+
+// An API server without objects. While its argument is true, it refuses to show ConfigMaps.
+static err_t start_refusing(actor_t *me, const void *args, why_t *why) {
+    *(const void **)actor_state(me) = args;
+    return ERR_OK;
+}
+
+static void on_watch(actor_t *me, const message_t *msg, const void *body) {
+    const bool *refuses = *(const void **)actor_state(me);
+    if (*refuses && streq(((const Api__Watch *)body)->resource->plural, "configmaps"))
+        return actor_fail(me, msg, ERR_FORBIDDEN, "refused");
+    Api__WatchEvent mark = API__WATCH_EVENT__INIT, *events[] = {&mark};
+    Api__WatchEvents chunk = API__WATCH_EVENTS__INIT;
+    mark.type = API__WATCH_EVENT__TYPE__BOOKMARK;
+    mark.revision = chunk.revision = 1;
+    chunk.events = events;
+    chunk.n_events = 1;
+    actor_stream_send(me, actor_stream_accept(me, msg, 0), &chunk.base);
+}
+
+Test(proxy_actor, refused_settings_do_not_count_as_settings_that_are_off)
+{
+    static const handler_t rows[] = {{&api__watch__descriptor, on_watch}, {}};
+    static const actor_def_t refusing = {.role = "apiserver",
+                                         .state_size = sizeof(void *),
+                                         .start = start_refusing,
+                                         .handlers = rows};
+    api_rig_t rig = {.sim = sim_new(1)};
+    proxy_actor_world_t w = world_on(&rig);
+    bool refuses = true;
+    cr_assert_eq(sim_spawn(rig.sim, "m1", "m1", &refusing, "m1", &refuses, nullptr), ERR_OK);
+    start_proxy(&w);
+    sim_run_for(rig.sim, 5000);
+    cr_expect_not(has_rule(&w, "KUBE-POSTROUTING"));
+    refuses = false;
+    sim_run_for(rig.sim, 60000);
+    cr_expect(has_rule(&w, "KUBE-POSTROUTING"));
+    sim_destroy(&rig.sim);
+    arena_done(&rig.arena);
+    tables_fake_destroy(&w.args.fake);
+    netlink_destroy(&w.args.fake_routes);
+}
