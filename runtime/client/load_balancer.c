@@ -101,3 +101,10 @@ size_t load_balancer_index(const ProtobufCMessage *service, const char *ret_keys
     return is_balanced((const Core__Service *)service) ||
            load_balancer_condition((const Core__Service *)service);
 }
+
+bool load_balancer_is_of_ingress(const Core__Service *service) {
+    const Meta__ObjectMeta *meta = object_meta_read(&service->base);
+    return streq(or_empty(meta->namespace_), "kube-system") &&
+           streq(or_empty(meta->name), LOAD_BALANCER_OF_INGRESS_NAME) && service->spec &&
+           streq(or_empty(service->spec->loadbalancerclass), LOAD_BALANCER_CLASS);
+}

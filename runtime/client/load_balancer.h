@@ -31,6 +31,7 @@
 #define LOAD_BALANCER_FORMER_KEY      "troupe.io/former-addresses"
 
 const Meta__Condition *load_balancer_condition(const Core__Service *service); // or NULL
+bool load_balancer_is_of_ingress(const Core__Service *service); // it has ingressAddress
 bool load_balancer_has_gateway_label(const Core__Service *service);
 bool load_balancer_is_of_gateway(const Core__Service *service); // by the condition
 bool load_balancer_has_gateway(records_t services);

@@ -107,6 +107,7 @@ const admission_plugin_t admission_plugins[] = {
     {"NodeRestriction", .mutate = node_restriction_mutate, .validate = node_restriction_validate},
     {"DNSRestriction", .mutate = dns_restriction_check},
     {"ExternalIPs", .validate = external_ips_validate},
+    {"IngressAddress", .validate = ingress_address_validate},
     {"EventShare", .validate = event_share_validate},
     {"PodSecurity", .validate = podsecurity_validate},
     {"DeviceAdminAccess", .validate = devices_validate},

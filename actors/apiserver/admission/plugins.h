@@ -35,12 +35,13 @@ typedef struct {
 bool webhooks_mutate_first(deciding_t *d, webhook_results_t *ret_results);
 bool webhooks_mutate_again(deciding_t *d, const webhook_results_t *results);
 
-bool pod_node_copy_topology(deciding_t *d);  // PodTopologyLabels
-bool pod_node_check_features(deciding_t *d); // NodeDeclaredFeatureValidator
-bool pod_node_check_room(deciding_t *d);     // PodResizeValidator
-bool owner_rights_validate(deciding_t *d);   // OwnerReferencesPermissionEnforcement
-bool external_ips_validate(deciding_t *d);   // ExternalIPs
-bool event_share_validate(deciding_t *d);    // EventShare
+bool pod_node_copy_topology(deciding_t *d);   // PodTopologyLabels
+bool pod_node_check_features(deciding_t *d);  // NodeDeclaredFeatureValidator
+bool pod_node_check_room(deciding_t *d);      // PodResizeValidator
+bool owner_rights_validate(deciding_t *d);    // OwnerReferencesPermissionEnforcement
+bool external_ips_validate(deciding_t *d);    // ExternalIPs
+bool ingress_address_validate(deciding_t *d); // IngressAddress
+bool event_share_validate(deciding_t *d);     // EventShare
 bool older_masters_validate(deciding_t *d);
 bool last_master_validate(deciding_t *d);
 bool verdicts_mutate(deciding_t *d); // ReplicatedVolumes

@@ -1,6 +1,7 @@
 // balancer - writes the addresses of Services of type LoadBalancer. One key: the plan needs all of
 // them.
 #include "actors/controllers/network/balancer_plan.h"
+#include "actors/controllers/network/port_rivals.h"
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "runtime/api/helpers/api_address.h"
@@ -23,9 +24,16 @@ static size_t index_by_host_port(const ProtobufCMessage *object,
     return 0;
 }
 
+static size_t index_by_external_ip(const ProtobufCMessage *object,
+                                   const char *ret_keys[INDEX_KEYS_MAX]) {
+    const Core__ServiceSpec *spec = ((const Core__Service *)object)->spec;
+    ret_keys[0] = KEY;
+    return spec && spec->n_externalips;
+}
+
 enum { SERVICES, NODES, SLICES, PODS, CONFIGMAPS, INGRESSES, CLASSES, MACHINES };
 static const follow_t follows[] = {
-    [SERVICES] = {"", "v1", "Service", {load_balancer_index}},
+    [SERVICES] = {"", "v1", "Service", {load_balancer_index, index_by_external_ip}},
     [NODES] = {"", "v1", "Node"},
     [SLICES] = {"discovery.k8s.io", "v1", "EndpointSlice", {index_by_service_name}},
     [PODS] = {"", "v1", "Pod", {index_by_host_port}},
@@ -64,6 +72,7 @@ static bool is_in(index_fn index, const record_t *record) {
 // Another service may free a node port.
 static void on_service(void *arg, const record_t *was, const record_t *is) {
     if (is_in(load_balancer_index, is) || is_in(load_balancer_index, was) ||
+        is_in(index_by_external_ip, is) ||
         (was && streq(or_empty(RECORD_AS(Core__Service, was)->spec->type), "NodePort")))
         controller_touch(arg, KEY);
 }
@@ -87,8 +96,13 @@ static void on_slice(void *arg, const record_t *was, const record_t *is) {
         controller_touch(arg, KEY);
 }
 
+static bool holds_host_port(const record_t *pod) {
+    return is_in(index_by_host_port, pod) && !is_empty(RECORD_AS(Core__Pod, pod)->spec->nodename);
+}
+
 static void on_pod(void *arg, const record_t *was, const record_t *is) {
-    if (is_in(index_by_host_port, was) && !is_in(index_by_host_port, is))
+    if ((is_in(index_by_host_port, was) && !is_in(index_by_host_port, is)) ||
+        holds_host_port(was) != holds_host_port(is))
         controller_touch(arg, KEY);
 }
 
@@ -167,24 +181,40 @@ static balancer_view_t view_of(controller_t *c) {
 }
 
 // The state has the hashes of the last plan's warnings, so that each gives one event.
-static void report_warnings(controller_t *c, const balancer_plan_t *plan) {
+static void warn_once(controller_t *c, imap_t *now, const kind_t *kind,
+                      const ProtobufCMessage *object, const char *reason, const char *message) {
+    const char *uid = or_empty(object_meta_read(object)->uid);
+    const uint64_t hash = hash_fnv64a_more(hash_fnv64a(uid, strlen(uid)), message, strlen(message));
+    imap_put(now, hash, c);
+    if (!imap_get(controller_state(c), hash))
+        controller_event(c, kind, object, EVENT_WARNING, reason, "%s", message);
+}
+
+static void report_warnings(controller_t *c, const balancer_view_t *view,
+                            const balancer_plan_t *plan) {
     imap_t *before = controller_state(c), now = {0};
+    port_rivals_t rivals = port_rivals_find(controller_arena(c), view);
     for (size_t i = 0; i < plan->warnings_len; i++) {
         const balancer_warning_t *w = &plan->warnings[i];
-        const char *uid = or_empty(w->service->metadata->uid);
-        uint64_t hash =
-            hash_fnv64a_more(hash_fnv64a(uid, strlen(uid)), w->message, strlen(w->message));
-        imap_put(&now, hash, c);
-        if (!imap_get(before, hash))
-            controller_event(c, controller_kind(c, SERVICES), &w->service->base, EVENT_WARNING,
-                             w->reason, "%s", w->message);
+        warn_once(c, &now, &service_kind, &w->service->base, w->reason, w->message);
     }
+    for (size_t i = 0; i < rivals.len; i++)
+        warn_once(c, &now, rivals.at[i].kind, rivals.at[i].object, "PortTaken",
+                  rivals.at[i].message);
+    vec_done(&rivals);
     imap_done(before);
     *before = now;
 }
 
+static bool has_work(controller_t *c) {
+    if (controller_by(c, SERVICES, load_balancer_index, LOAD_BALANCER_INDEX_KEY).len) return true;
+    return informer_len(controller_cache(c, INGRESSES)) &&
+           (controller_by(c, SERVICES, index_by_external_ip, KEY).len ||
+            controller_by(c, PODS, index_by_host_port, KEY).len);
+}
+
 static void sync(controller_t *c, const char *key) {
-    if (!controller_by(c, SERVICES, load_balancer_index, LOAD_BALANCER_INDEX_KEY).len) return;
+    if (!has_work(c)) return;
     balancer_view_t view = view_of(c);
     balancer_plan_t plan;
     balancer_plan(&view, controller_arena(c), &plan);
@@ -197,7 +227,7 @@ static void sync(controller_t *c, const char *key) {
                              streq(condition->status, "True") ? EVENT_NORMAL : EVENT_WARNING,
                              condition->reason, "%s", condition->message);
     }
-    report_warnings(c, &plan);
+    report_warnings(c, &view, &plan);
 }
 
 static void stop(controller_t *c) { imap_done(controller_state(c)); }

@@ -1,6 +1,7 @@
 #include "actors/controllers/network/balancer_plan.h"
 #include "actors/controllers/network/balancer_wishes.h"
 #include "actors/controllers/network/endpoints_plan.h"
+#include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
@@ -45,15 +46,10 @@ static size_t ingress_len(const Core__Service *s) {
     return s->status && s->status->loadbalancer ? s->status->loadbalancer->n_ingress : 0;
 }
 
-static bool is_of_ingress(const Core__Service *s) {
-    return streq(s->metadata->namespace_, "kube-system") &&
-           streq(s->metadata->name, LOAD_BALANCER_OF_INGRESS_NAME) &&
-           streq(or_empty(s->spec->loadbalancerclass), LOAD_BALANCER_CLASS);
-}
-
 // Any tenant can ask for a port that a program of the node has. That must not affect other ports.
 static bool lacks_haproxy(const Core__Service *s, const balancer_candidate_t *node) {
-    if (!node->lacks_ingress || !(is_of_ingress(s) || load_balancer_is_of_gateway(s))) return false;
+    if (!node->lacks_ingress || !(load_balancer_is_of_ingress(s) || load_balancer_is_of_gateway(s)))
+        return false;
     for (size_t i = 0; node->taken_ports && i < s->spec->n_ports; i++) {
         char name[sizeof " -2147483648/TCP"];
         snprintf(name, sizeof name, " %d/TCP", s->spec->ports[i]->port);
@@ -215,6 +211,12 @@ static balancer_result_t grant_shared_ports(balancer_planner_t *p, const Core__S
                                                        text_str(&granted), text_str(&refused))};
 }
 
+// A range has no name, so any address that Troupe chose could be on the wrong network.
+static const balancer_result_t no_such_pool = {
+    .reason = "UnsupportedPool",
+    .message = "Troupe has no named pools; remove the annotation address-pool, or name a free "
+               "address of each family with metallb.io/loadBalancerIPs"};
+
 static bool has_node_addresses(const balancer_result_t *result) {
     return streq(result->reason, LOAD_BALANCER_ON_NODES) ||
            streq(result->reason, LOAD_BALANCER_SHARED);
@@ -224,6 +226,7 @@ static balancer_result_t plan_on_nodes(balancer_planner_t *p, const Core__Servic
     const balancer_view_t *view = p->view;
     const char *wish = or_empty(s->spec->loadbalancerip);
     const balancer_candidate_t *only = node_with(view, ip_parse(wish));
+    if (!*wish && *balancer_wishes_pool(s)) return no_such_pool;
     if (*wish && !only)
         return (balancer_result_t){
             "AddressNotAvailable",
@@ -373,7 +376,12 @@ static balancer_result_t take_address(balancer_planner_t *p, const Core__Service
                                       ip_family_t family, const char **ret_address,
                                       const Core__Service **ret_first) {
     ip_t ip = ip_parse(s->spec->loadbalancerip);
-    if (ip.family != family) ip = choose_address(p, s, family);
+    if (ip.family != family) {
+        const ip_t wish = balancer_wishes_address(s, family);
+        const bool is_kept = !ip_compare(wish, kept_address(p->view, s, family));
+        if (*balancer_wishes_pool(s) && !is_open_to(p, s, wish, is_kept)) return no_such_pool;
+        ip = choose_address(p, s, family);
+    }
     if (ip.family == IP_NONE) return range_full;
     const char *address = *ret_address = ip_print(p->arena, ip);
     const Core__Service *first = map_get(&p->address_owners, address);
@@ -440,6 +448,10 @@ static balancer_result_t plan_ingress(const balancer_planner_t *p, const Core__S
     ip_t ip = p->view->settings.ingress.address;
     if (!ip.family || ip_compare(ip, ip_parse(s->spec->loadbalancerip)))
         return (balancer_result_t){0};
+    if (service_ranges_of(p->arena, s).len)
+        return (balancer_result_t){.reason = "UnsupportedSourceRanges",
+                                   .message = "source ranges cannot limit the clients of "
+                                              "Ingresses; remove them from this Service"};
     if (is_of_cluster(p->view, ip))
         return (balancer_result_t){.reason = "AddressNotAvailable",
                                    .message = "ingressAddress belongs to a node or to the API; "
@@ -510,7 +522,7 @@ static const char *unmet_wish(arena_t *arena, const Core__Service *s,
 
 static void add_warning(arena_t *arena, const Core__Service *s, const balancer_result_t *result,
                         balancer_plan_t *plan) {
-    const char *wish = unmet_wish(arena, s, result), *pool = balancer_wishes_pool(s);
+    const char *wish = unmet_wish(arena, s, result);
     if (wish)
         plan->warnings[plan->warnings_len++] = (balancer_warning_t){
             .service = s,
@@ -521,15 +533,6 @@ static void add_warning(arena_t *arena, const Core__Service *s, const balancer_r
                              "address; it must be free, and in the range of `troupe config set "
                              "loadBalancer=RANGE`",
                              wish)};
-    else if (*pool && is_served(result) && !balancer_wishes_names_address(s))
-        plan->warnings[plan->warnings_len++] = (balancer_warning_t){
-            .service = s,
-            .reason = "IgnoredAnnotation",
-            .message = arena_printf(
-                arena,
-                "an annotation asks for the pool %.100s, but Troupe has no named pools; "
-                "choose an address with metallb.io/loadBalancerIPs",
-                pool)};
 }
 
 static void add_action(const balancer_planner_t *p, const Core__Service *s,
@@ -669,6 +672,7 @@ static const share_item_t *charge(balancer_planner_t *p, const Core__Service *s,
     bool has_key = *balancer_wishes_sharing_key(s);
     *item = shares_item_of_service(s->metadata);
     if (!can_have_named(p->view, s)) return item;
+    if (*balancer_wishes_pool(s) && !balancer_wishes_names_address(s)) return item;
     for (ip_family_t family = IP_V4; family <= IP_V6; family++) {
         if (!has_family(s, ip_family_name(family)) ||
             !pool_has_family(&p->view->settings.pool, family))
@@ -695,40 +699,12 @@ static const share_item_t *charge(balancer_planner_t *p, const Core__Service *s,
     return charged;
 }
 
-// Charges a shared address to the namespace that has the fewest other addresses. Otherwise a
-// namespace could lose it because another one exceeds its share.
-static void move_shared_costs(arena_t *arena, share_item_t *items, const share_item_t **payers,
-                              size_t len) {
-    CLEANUP(map_done) map_t counts = {0};
-    share_item_t **heirs = ARENA_ARRAY(arena, share_item_t *, len);
-    size_t *fewest = ARENA_ARRAY(arena, size_t, len);
-    for (size_t i = 0; i < len; i++) {
-        size_t *count = map_get(&counts, items[i].namespace_name);
-        if (!count) map_put(&counts, items[i].namespace_name, count = ARENA_NEW(arena, size_t));
-        *count += payers[i] == &items[i];
-    }
-    for (size_t i = 0; i < len; i++) {
-        const size_t payer = (size_t)(payers[i] - items);
-        const size_t count = *(size_t *)map_get(&counts, items[i].namespace_name) - (payer == i);
-        const bool is_better =
-            count < fewest[payer] && !items[i].is_exempt && !payers[i]->is_exempt;
-        if (payer != i && !is_better) continue;
-        heirs[payer] = &items[i];
-        fewest[payer] = count;
-    }
-    for (size_t i = 0; i < len; i++) {
-        share_item_t *heir = heirs[payers[i] - items];
-        if (!heir) continue;
-        for (size_t k = 0; payers[i] == &items[i] && heir != &items[i] && k < SHARES_LIMITS_MAX;
-             k++) {
-            heir->costs[k] += items[i].costs[k];
-            items[i].costs[k] = 0;
-        }
-        payers[i] = heir;
-    }
+static bool keeps_address(const balancer_view_t *view, const Core__Service *s) {
+    return kept_address(view, s, IP_V4).family || kept_address(view, s, IP_V6).family;
 }
 
 // `claims` are sorted. Services of kube-system are served first, and the others share the rest.
+// A service that has an address is never left out: its clients depend on that address.
 static void divide_pool(balancer_planner_t *p, balancer_claim_t *claims, size_t len) {
     share_item_t *items = ARENA_ARRAY(p->arena, share_item_t, len);
     const share_item_t **payers = ARENA_ARRAY(p->arena, const share_item_t *, len);
@@ -737,7 +713,6 @@ static void divide_pool(balancer_planner_t *p, balancer_claim_t *claims, size_t 
                               {.max = count_pool(p, IP_V6, len)}};
     for (size_t i = 0; i < len; i++)
         payers[i] = charge(p, claims[i].service, &items[i], &by_address);
-    move_shared_costs(p->arena, items, payers, len);
     for (size_t i = 0; i < len; i++) {
         items[i].rank = (int64_t)i;
         for (size_t k = 0; items[i].is_exempt && k < LENGTH_OF(limits); k++) {
@@ -747,28 +722,11 @@ static void divide_pool(balancer_planner_t *p, balancer_claim_t *claims, size_t 
     }
     map_done(&p->port_owners);
     shares_divide(items, len, limits, LENGTH_OF(limits));
-    for (size_t i = 0; i < len; i++) {
-        const Core__Service *s = claims[i].service;
-        claims[i].is_left_out = !items[i].is_exempt && (items[i].exceeded || payers[i]->exceeded);
-        for (ip_family_t family = IP_V4; claims[i].is_left_out && family <= IP_V6; family++) {
-            const char *address = ip_print(p->arena, kept_address(p->view, s, family));
-            if (map_get(&p->kept_addresses, address) == s) map_remove(&p->kept_addresses, address);
-        }
-    }
-}
-
-// A service that has never had an address only waits for one.
-static balancer_result_t plan_left_out(const balancer_planner_t *p, const Core__Service *s) {
-    const Meta__Condition *old = load_balancer_condition(s);
-    if (!old || (!ingress_len(s) && !streq(or_empty(old->reason), SHARE_EVENT_REASON)))
-        return range_full;
-    return (balancer_result_t){
-        .reason = SHARE_EVENT_REASON,
-        .message =
-            arena_printf(p->arena,
-                         "namespace %s exceeds its share of the addresses, and all are in "
-                         "use; add a range with `troupe config set loadBalancer=RANGE,RANGE`",
-                         s->metadata->namespace_)};
+    for (size_t i = 0; i < len; i++)
+        if (keeps_address(p->view, claims[i].service)) items[i].exceeded = nullptr;
+    for (size_t i = 0; i < len; i++)
+        claims[i].is_left_out = !items[i].is_exempt && !keeps_address(p->view, claims[i].service) &&
+                                (items[i].exceeded || payers[i]->exceeded);
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
@@ -784,7 +742,7 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
     for (size_t i = 0; i < view->services_len; i++) {
         const Core__Service *s = view->services[i];
         if (!s->spec) continue;
-        if (is_of_ingress(s)) {
+        if (load_balancer_is_of_ingress(s)) {
             const balancer_result_t result = plan_ingress(&p, s);
             if (result.reason || load_balancer_condition(s)) add_action(&p, s, &result, ret_plan);
             continue;
@@ -803,7 +761,7 @@ void balancer_plan(const balancer_view_t *view, arena_t *arena, balancer_plan_t 
         if (!claims[i].is_left_out) reserve_named_addresses(&p, claims[i].service);
     for (size_t i = 0; i < len; i++) {
         const Core__Service *s = claims[i].service;
-        balancer_result_t result = claims[i].is_left_out     ? plan_left_out(&p, s)
+        balancer_result_t result = claims[i].is_left_out     ? range_full
                                    : view->settings.pool.len ? plan_in_pool(&p, s)
                                                              : plan_on_nodes(&p, s);
         add_action(&p, s, &result, ret_plan);

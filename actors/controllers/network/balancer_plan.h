@@ -2,8 +2,8 @@
 //
 // Without a pool a service gets its ports on the addresses of all nodes. With a pool it gets an
 // address of its own in each family, which one node announces. A service keeps what it has; free
-// ports and addresses go to the oldest service that asks for them. Only a full pool is divided
-// among the namespaces (shares.h).
+// ports and addresses go to the oldest service that asks for them. If a pool is too small for
+// all, its free addresses go to the namespaces below their share (shares.h).
 #pragma once
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/network_settings.h"

@@ -221,10 +221,6 @@ static void sync_address(controller_t *c) {
     if (now && !streq(or_empty(now->spec->loadbalancerip), address) &&
         streq(or_empty(now->spec->loadbalancerclass), LOAD_BALANCER_CLASS))
         controller_delete(c, &service_kind, now->metadata->namespace_, now->metadata->name, NULL);
-    if (now && now->spec->n_loadbalancersourceranges)
-        controller_event(c, &service_kind, &now->base, EVENT_WARNING, "IgnoredSourceRanges",
-                         "loadBalancerSourceRanges has no effect on this Service; the Ingresses "
-                         "are open to all clients");
     if (now || !*address) return;
     const char *json =
         json_printf(arena,

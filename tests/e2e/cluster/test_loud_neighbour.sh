@@ -54,7 +54,7 @@ started=$(processes) since=$(ready_since)
 loud() { on m1 python3 -B "$here/tests/e2e/costly/loud.py" "$1" "$WORK"; }
 
 neighbour_works() { # NAMESPACE
-    local ns=$1 host=$1.quiet.test ip
+    local ns=$1 host=$1.quiet.test ip freed
     ctl create namespace "$ns" > /dev/null
     await $SOON_S ctl -n "$ns" get serviceaccount default
     ctl -n "$ns" create -f - > /dev/null << Y || not_ok "$ns: the objects are accepted"
@@ -77,7 +77,10 @@ Y
     soon "$ns: a Service answers" who_says m1 "$(value .spec.clusterIP):80" 'web .*'
     soon "$ns: also at its node port" who_says lan "$IP:$(value '.spec.ports[0].nodePort')" 'web .*'
     soon "$ns: its name is resolved" ctl -n "$ns" exec web -- nslookup -type=a "web.$ns.svc.cluster.local"
-    soon "$ns: it gets the address of a load balancer" has_field "$ns" service/web '.status.loadBalancer.ingress[0].ip' "$NET"
+    [ "$ns" = afterwards ] && freed=balanced1 || freed=balanced0 # two more of the tenant's wait
+    await $SOON_S has_field "$ns" service/web '.status.conditions[0].reason' RangeFull
+    ctl -n loud delete service "$freed" > /dev/null
+    soon "$ns: it gets the next free address of a load balancer" has_field "$ns" service/web '.status.loadBalancer.ingress[0].ip' "$NET"
     ip=$(value '.status.loadBalancer.ingress[0].ip')
     soon "$ns: and answers there" who_says lan "$ip:80" 'web .*'
     soon "$ns: an Ingress answers with its certificate" \
@@ -101,7 +104,7 @@ check_empty "its other objects are accepted, except those that no node could ser
 has_event() { ctl -n loud get events --field-selector "reason=$1" | grep -E -- "$2"; } # REASON REGEX
 for cause in 'does not serve this Service.* service ports' 'gets no endpoints.* endpoints of service ports' 'gets no endpoints.* bytes of labels' \
     'networkpolicy/.* ranges' 'Ingress is not served.* backends' 'is not used.* names of certificates' \
-    'sends no requests of Ingresses' 'share of the addresses'; do
+    'sends no requests of Ingresses'; do
     soon "the tenant gets the event: $cause" has_event ShareExceeded "$cause"
 done
 soon "and one about the certificates that HAProxy refuses" has_event InvalidCertificate 'HAProxy refuses'

@@ -304,10 +304,9 @@ Test(balancer_plan, a_service_gets_an_address_for_each_family_that_the_range_has
     EXPECT_PLAN("six: 10.0.0.51 2001:db8::3\n");
 }
 
-Test(balancer_plan, a_full_range_is_divided_among_the_namespaces)
+Test(balancer_plan, a_full_range_takes_no_address_and_gives_a_free_one_to_the_smaller_namespace)
 {
 #define AT(ip) ip " (announced by node n1)\n"
-#define LOST   "(namespace d exceeds its share of the addresses, and all are in use)\n"
     set("10.0.0.10-10.0.0.12");
     world.view.nodes_len = 1;
     add("a", "");
@@ -317,28 +316,11 @@ Test(balancer_plan, a_full_range_is_divided_among_the_namespaces)
     EXPECT_PLAN("a: " AT("10.0.0.10") "b: " AT("10.0.0.11") "c: " AT(
         "10.0.0.12") "d: (all addresses are in use)\n");
     add("quiet", "metadata.namespace=e");
-    EXPECT_PLAN("c: " LOST "quiet: " AT("10.0.0.12"));
-    add("second", "metadata.namespace=e");
-    EXPECT_PLAN("second: (all addresses are in use)\n");
+    EXPECT_PLAN("quiet: (all addresses are in use)\n");
+    world.services[2]->spec->type = "ClusterIP";
+    EXPECT_PLAN("c:\nquiet: " AT("10.0.0.12"));
     add("system", "metadata.namespace=kube-system");
-    EXPECT_PLAN("b: " LOST "system: " AT("10.0.0.11"));
-}
-
-Test(balancer_plan, a_shared_address_counts_once_and_is_lost_by_all_of_its_services)
-{
-    set("10.0.0.10-10.0.0.11");
-    world.view.nodes_len = 1;
-    add("a", "");
-    add("tcp", "spec.loadBalancerIP=10.0.0.11");
-    add("udp", "spec.loadBalancerIP=10.0.0.11; spec.ports[0].protocol=UDP");
-    EXPECT_PLAN("tcp: " AT("10.0.0.11") "udp: " AT("10.0.0.11") "a: " AT("10.0.0.10"));
-    add("quiet", "metadata.namespace=e");
-    balancer_plan_t plan;
-    balancer_plan(&world.view, &world.arena, &plan);
-    cr_assert_eq(plan.len, 3);
-    for (size_t i = 0; i < 2; i++)
-        cr_expect_str_eq(plan.at[i].new_condition->reason, "ShareExceeded");
-    cr_expect_str_eq(plan.at[2].status->loadbalancer->ingress[0]->ip, "10.0.0.11");
+    EXPECT_PLAN("system: (all addresses are in use)\n");
 }
 
 Test(balancer_plan, only_the_port_of_the_chosen_tunnel_is_reserved)
@@ -423,14 +405,12 @@ Test(balancer_plan, an_annotation_without_an_effect_gives_a_warning_also_if_the_
 {
     balancer_plan_t plan;
     set("10.0.0.240-10.0.0.250");
-    add("pool", "metadata.annotations[metallb.universe.tf/address-pool]=inside");
     Core__Service *late = add("late", "");
     apply();
     build_into(&world.arena, late, WISH("10.7.7.7"));
     balancer_plan(&world.view, &world.arena, &plan);
-    cr_assert(plan.len == 0 && plan.warnings_len == 2);
-    cr_expect_str_eq(plan.warnings[0].reason, "IgnoredAnnotation");
-    cr_expect_str_eq(plan.warnings[1].reason, "AddressNotAvailable");
+    cr_assert(plan.len == 0 && plan.warnings_len == 1);
+    cr_expect_str_eq(plan.warnings[0].reason, "AddressNotAvailable");
 }
 
 Test(balancer_plan, a_substitute_is_no_address_that_another_service_asks_for)
@@ -466,20 +446,18 @@ Test(balancer_plan, a_sharing_key_does_not_enlarge_the_share_of_a_namespace)
     cr_expect_str_eq(address_of(3), "10.0.0.11");
 }
 
-Test(balancer_plan, a_shared_address_is_not_lost_for_the_excess_of_another_namespace)
+#define POOL    "metadata.annotations[metallb.io/address-pool]=inside;"
+#define NO_POOL "(Troupe has no named pools)\n"
+
+Test(balancer_plan, a_service_that_asks_for_a_pool_gets_only_the_address_that_it_names)
 {
-    set("10.0.0.10-10.0.0.13");
     world.view.nodes_len = 1;
-    add("a1", "");
-    add("a2", "");
-    add("a3", SHARE("dns"));
-    add("b1", SHARE("dns") "metadata.namespace=e; spec.ports[0].protocol=UDP");
-    apply();
-    const char *shared = address_of(3);
-    add("c1", "metadata.namespace=f");
-    add("c2", "metadata.namespace=f");
-    apply();
-    cr_expect_str_eq(address_of(3), shared);
+    add("pool", POOL);
+    EXPECT_PLAN("pool: " NO_POOL);
+    set("10.0.0.240-10.0.0.250");
+    add("named", POOL WISH("10.0.0.245"));
+    add("outside", POOL WISH("10.7.7.7"));
+    EXPECT_PLAN("named: " AT("10.0.0.245") "outside: " NO_POOL);
 }
 
 Test(balancer_plan, services_share_an_address_by_their_key)
@@ -516,6 +494,8 @@ Test(balancer_plan, the_address_of_the_ingress_leaves_a_node_that_cannot_serve_i
     EXPECT_PLAN("");
     world.nodes[1].lacks_ingress = false;
     EXPECT_PLAN("troupe-ingress: 10.0.0.200 (announced by node n2)\n");
+    build_into(&world.arena, world.services[0], "spec.loadBalancerSourceRanges[0]=10.0.0.0/8");
+    EXPECT_PLAN("troupe-ingress: (source ranges cannot limit the clients of Ingresses)\n");
 }
 
 Test(balancer_plan, a_taken_port_costs_only_its_gateways_the_node)
