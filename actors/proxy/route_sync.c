@@ -64,6 +64,11 @@ static uint32_t node_mtu(const route_sync_t *self, const routes_view_t *view) {
     return device.index ? device.mtu : MTU_DEFAULT;
 }
 
+// Without its routes, packets would leave unencrypted, so WireGuard goes before noRoutes.
+static bool makes_routes(const route_sync_t *self, pod_network_t setting) {
+    return !self->args->no_routes || setting == POD_NETWORK_WIREGUARD;
+}
+
 static void sync_device(route_sync_t *self, actor_t *me, pod_network_t setting,
                         route_pass_t *pass) {
     arena_t *arena = actor_arena(me);
@@ -71,7 +76,7 @@ static void sync_device(route_sync_t *self, actor_t *me, pod_network_t setting,
     why_t why;
     bool is_tested = setting == POD_NETWORK_AUTO && !self->args->no_routes;
     route_prober_follow(&self->prober, me, is_tested ? view : NULL);
-    if (!self->args->no_routes)
+    if (makes_routes(self, setting))
         pass->tunnel = tunnel_plan(view, setting, node_mtu(self, view), arena);
     if (tunnel_device_apply(self->netlink, &pass->tunnel, *view->node_device, arena, &why))
         pass->device_error = arena_strdup(arena, why.text);
@@ -108,6 +113,16 @@ static err_t sync_routes(route_sync_t *self, arena_t *arena, route_pass_t *pass,
             err = why_set(why, one, "%s", why_not.text);
     }
     routes_report_segments(&pass->view, refused, refused_len, arena, &pass->unreachable);
+    return err;
+}
+
+// WireGuard's other routes have gone with its device.
+static err_t remove_unreachable(route_sync_t *self, const routes_view_t *view, why_t *why) {
+    err_t err = ERR_OK;
+    for (size_t i = 0; i < view->present_len; i++)
+        if (is_unreachable(&view->present[i]) &&
+            netlink_delete_route(self->netlink, &view->present[i], why))
+            err = ERR_IO;
     return err;
 }
 
@@ -250,7 +265,8 @@ void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t
         self->hides_network =
             routes_would_hide_network(&pass.view, arena_strndup(arena, first, strcspn(first, ",")));
         if (!self->args->fake) sync_device(self, me, setting, &pass);
-        if (!self->args->no_routes) err = sync_routes(self, arena, &pass, &why);
+        err = makes_routes(self, setting) ? sync_routes(self, arena, &pass, &why)
+                                          : remove_unreachable(self, &pass.view, &why);
         if (!self->args->fake) find_diverted(self, arena, &pass);
         if (!self->args->fake) run_programs(self, me, &pass);
     }
@@ -259,9 +275,6 @@ void route_sync_settle(route_sync_t *self, actor_t *me, const route_sync_input_t
                  (long long)self->retry_ms);
         report_failure(&pass, why.text, "compare `ip route` with `troupectl get nodes -o wide`");
     }
-    if (self->args->no_routes && setting == POD_NETWORK_WIREGUARD)
-        report_failure(&pass, "noRoutes turns WireGuard off: packets of pods are not encrypted",
-                       "remove the setting `noRoutes`");
     if (self->programs.step) return; // their end begins another pass
     if (is_read) return end_pass(self, me, &pass);
     const host_finding_t *problem = judge(self, me, &pass);

@@ -60,7 +60,8 @@ check "traffic flows on" reaches w1 w2
 on w2 ip link delete troupe-wg
 check "without the device nothing is sent" fails on w2 curl -sf -m 2 "http://$(ip_of w1)/name"
 provide_device w2
-check "Troupe starts again" cluster w2 up -d
+echo 'noRoutes: true' >> "$WORK/w2/config/config.yaml"
+check "Troupe starts again, with noRoutes" cluster w2 up -d
 eventually "the node gets a new key, and is reached again" reaches w1 w2
 check_text "no packet of a pod was sent in clear text" '^0$' "$(clear_packets)"
 
@@ -75,6 +76,11 @@ check_text "an unencrypted packet with a pod's address is dropped" "^$before$" "
 # ---- turned off --------------------------------------------------------------------------------------------------
 from_lan nft delete table inet router
 set_network podNetwork=auto
+eventually "noRoutes holds again" fails has_route w2 '^unreachable'
+check "and makes no route to the pods of other nodes" fails has_route w2 troupe-vxlan
+down w2 > /dev/null
+sed -i /noRoutes/d "$WORK/w2/config/config.yaml"
+check "the node starts without it" cluster w2 up -d
 eventually "with auto the nodes use VXLAN" has_route w1 troupe-vxlan
 eventually "and the pods reach each other" reaches w1 w2
 for h in "${HOSTS[@]}"; do eventually "$h has nothing left of WireGuard" fails sh -c "ip netns exec $LAB-$h sh -c 'ip link; ip route; nft list ruleset' | grep -E 'troupe-wg|unreachable 10|unencrypted'"; done
