@@ -12,6 +12,7 @@ typedef struct {
 
 typedef struct {
     own_port_t api, kubelet;
+    const char *data_dir; // has the mark for the ports of other programs (port_wait.h)
 } own_ports_t;
 
 // Returns the name of the setting that has given the port away, or NULL. `address` NULL: any.

@@ -21,6 +21,7 @@ typedef struct {
     const char *service_cidr;
     const char *backend;       // "auto", "legacy", "nft"
     const char *run_dir;       // the kubelet's; the ingress keeps its files below it
+    const char *data_dir;      // the kubelet's; NULL only with `fake`
     int64_t check_interval_ms; // how often to look whether somebody else removed rules or routes
     tables_fake_t *fake;       // rules are kept there, and the kernel is left alone; NULL: iptables
     netlink_t *fake_routes;    // the same for routes; with `fake` alone none are made

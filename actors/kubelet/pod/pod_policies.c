@@ -10,6 +10,7 @@
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/client/api_client.h"
+#include "runtime/io/policy_namespaces.h"
 #include "runtime/retry/backoff.h"
 #include "troupe/netpol.pb-c.h"
 
@@ -102,7 +103,7 @@ void pod_policies_answered(actor_t *me, const op_t *op, const void *body) {
     } else if (op->kind == OP_POLICY_SETTING) {
         void *map;
         err_t err = api_reply_object(actor_arena(me), body, &configmap_kind, &map);
-        learn(me, p, !err && network_settings_of(map).has_policies);
+        learn(me, p, err || network_settings_of(map).has_policies);
     } else if (!((const Api__ListReply *)body)->n_items) {
         learn(me, p, false);
     } else {
@@ -115,10 +116,12 @@ void pod_policies_answered(actor_t *me, const op_t *op, const void *body) {
 }
 
 // Without an API server, a static pod starts, and so does a new sandbox of a pod that has seen no
-// policies. If the node has rules by then, they keep an unknown address closed.
+// policies. Neither does if the node has last seen a policy in the pod's namespace.
 static bool may_go_without_api(const pod_t *self) {
     const pod_policies_t *p = &self->policies;
-    return !p->are_in_force && (p->was_known || pod_is_static(self->pod));
+    return !p->are_in_force && (p->was_known || pod_is_static(self->pod)) &&
+           !policy_namespaces_have(self->args->kubelet->data_dir,
+                                   or_empty(self->pod->metadata->namespace_));
 }
 
 static void report_failure(actor_t *me, pod_policies_t *p, const char *why) {
@@ -134,9 +137,7 @@ static void report_failure(actor_t *me, pod_policies_t *p, const char *why) {
 void pod_policies_failed(actor_t *me, const op_t *op, err_t err, const char *why) {
     pod_t *self = actor_state(me);
     pod_policies_t *p = &self->policies;
-    // An upgraded cluster has no settings, and a master of an earlier release refuses.
-    bool is_off = err == ERR_NOT_FOUND || err == ERR_FORBIDDEN;
-    if (op->kind != OP_POLICY_RULES && (is_off || may_go_without_api(self))) {
+    if (op->kind == OP_POLICIES && may_go_without_api(self)) {
         p->is_busy = false;
         return learn(me, p, false);
     }

@@ -144,19 +144,18 @@ void haproxy_process_free_ports(const char *folder, const own_ports_t *own) {
         if (own_ports_find(own, NULL, ports[i])) haproxy_process_remove(folder);
 }
 
-// The mark is beside the folder, which is deleted with the last Ingress.
-static char *mark_path(const char *folder) {
-    return str_printf("%.*s/" PORT_WAIT_FILE, (int)(strrchr(folder, '/') - folder), folder);
+static char *mark_path(const own_ports_t *own) {
+    return str_printf("%s/" PORT_WAIT_FILE, own->data_dir);
 }
 
 // An empty mark is for all ports. Any other one leaves out 80 and 443.
-bool haproxy_process_are_ports_marked(const char *folder, bool is_web) {
-    char *mark CLEANUP(free_charp) = mark_path(folder), start[2] = "";
+bool haproxy_process_are_ports_marked(const own_ports_t *own, bool is_web) {
+    char *mark CLEANUP(free_charp) = mark_path(own), start[2] = "";
     return !access(mark, F_OK) && !(is_web && fs_read_start(mark, start, sizeof start) && *start);
 }
 
-void haproxy_process_mark_ports(const char *folder, bool is_web) {
-    char *mark CLEANUP(free_charp) = mark_path(folder);
+void haproxy_process_mark_ports(const own_ports_t *own, bool is_web) {
+    char *mark CLEANUP(free_charp) = mark_path(own);
     const char *text = is_web ? "" : "of listeners\n";
     if (is_web || access(mark, F_OK))
         (void)!fs_replace_unsynced(mark, text, strlen(text), 0644, NULL);
@@ -174,8 +173,8 @@ bool haproxy_process_note_ports(arena_t *arena, const char *folder, const char *
                                 NULL);
 }
 
-void haproxy_process_unmark_ports(const char *folder) {
-    char *mark CLEANUP(free_charp) = mark_path(folder);
+void haproxy_process_unmark_ports(const own_ports_t *own) {
+    char *mark CLEANUP(free_charp) = mark_path(own);
     (void)unlink(mark);
 }
 
@@ -237,10 +236,10 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
     }
     const port_wait_view_t view = {.now_ms = now_ms,
                                    .is_taken = taken,
-                                   .is_marked = haproxy_process_are_ports_marked(folder, true)};
+                                   .is_marked = haproxy_process_are_ports_marked(own, true)};
     const port_wait_action_t action = port_wait_step(wait, view);
     if (action == PORT_WAIT_START) {
-        haproxy_process_unmark_ports(folder);
+        haproxy_process_unmark_ports(own);
         return ERR_OK;
     }
     if (action == PORT_WAIT_KEEP_FREE)
@@ -248,8 +247,7 @@ err_t haproxy_process_check_ports(const char *folder, const own_ports_t *own, po
                        "another program had port 80 or 443, and has %d minutes to start again; to "
                        "end this wait, run `sudo troupe accept ports`",
                        PORT_WAIT_FREE_MS / 60000);
-    if (action == PORT_WAIT_MARK && !has_port(folder, taken))
-        haproxy_process_mark_ports(folder, true);
+    if (action == PORT_WAIT_MARK && !has_port(folder, taken)) haproxy_process_mark_ports(own, true);
     return why_set(why, ERR_CONFLICT,
                    "another program listens on port %d; stop it, or run `troupe config set "
                    "ingress=off`",

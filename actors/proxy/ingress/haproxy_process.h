@@ -37,9 +37,9 @@ bool haproxy_process_is_port_used(int port); // by any program
 // Returns the ports on which only these processes listen, as the keys of a map. Their sockets
 // decide, because the files may already be those of the next process. *returned*
 imap_t haproxy_process_find_ports(const char *folder);
-bool haproxy_process_are_ports_marked(const char *folder, bool is_web); // port 80 or 443
-void haproxy_process_mark_ports(const char *folder, bool is_web);
-void haproxy_process_unmark_ports(const char *folder);
+bool haproxy_process_are_ports_marked(const own_ports_t *own, bool is_web); // port 80 or 443
+void haproxy_process_mark_ports(const own_ports_t *own, bool is_web);
+void haproxy_process_unmark_ports(const own_ports_t *own);
 // The ports that HAProxy has for Gateways, each between spaces. The proxy opens only these at an
 // announced address. They are in a file, because HAProxy outlives both actors.
 const char *haproxy_process_noted_ports(arena_t *arena, const char *folder);

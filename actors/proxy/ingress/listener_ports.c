@@ -32,9 +32,9 @@ static bool check(listener_ports_t *self, int port, listener_port_t *state, int6
         .now_ms = now_ms,
         .is_taken = (is_used && !is_own) || own_ports_find(self->own_ports, NULL, port),
         .is_marked = !is_own && (state->is_marked || (is_web && !state->wait.is_known)) &&
-                     haproxy_process_are_ports_marked(self->folder, is_web)};
+                     haproxy_process_are_ports_marked(self->own_ports, is_web)};
     port_wait_action_t action = port_wait_step(&state->wait, view);
-    if (action == PORT_WAIT_MARK) haproxy_process_mark_ports(self->folder, is_web);
+    if (action == PORT_WAIT_MARK) haproxy_process_mark_ports(self->own_ports, is_web);
     state->is_open = action == PORT_WAIT_START;
     state->is_marked = !state->is_open && (view.is_marked || action == PORT_WAIT_MARK);
     if (!state->is_open && self->again_ms != PORT_WAIT_TAKEN_MS)
@@ -56,7 +56,7 @@ imap_t listener_ports_update(listener_ports_t *self, const ingress_plan_t *plan,
         if (!check(self, (int)port, state, now_ms, &held)) imap_put(&closed, port, self);
     }
     imap_done(&held.ports);
-    if (had_closed && !self->again_ms) haproxy_process_unmark_ports(self->folder);
+    if (had_closed && !self->again_ms) haproxy_process_unmark_ports(self->own_ports);
     listener_ports_done(self);
     self->states = states;
     return closed;

@@ -1,12 +1,13 @@
 // port_wait - decides when the ingress may take ports that another program had. Pure.
 //
 // A web server of the machine frees its ports while it restarts or is upgraded. If HAProxy took
-// them then, that server could not start again. A file in the run folder marks the ports, so the
-// wait outlasts a restart of Troupe, and an administrator can end it.
+// them then, that server could not start again. After a boot it may start later than Troupe. A
+// file in the data folder marks the ports, so the wait outlasts both, and an administrator can end
+// it.
 #pragma once
 #include <stdint.h>
 
-#define PORT_WAIT_FILE "ingress-port-taken" // in the run folder
+#define PORT_WAIT_FILE "ingress-port-taken" // in the data folder
 
 enum {
     PORT_WAIT_FREE_MS = 10 * 60 * 1000,

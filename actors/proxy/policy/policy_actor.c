@@ -6,6 +6,8 @@
 #include "actors/proxy/policy/policy_waiters.h"
 #include "actors/proxy/share_events.h"
 #include "runtime/base/log.h"
+#include "runtime/io/needed_disks.h"
+#include "runtime/io/policy_namespaces.h"
 #include "runtime/linux/dev_machine.h"
 #include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
@@ -45,8 +47,9 @@ typedef struct {
     policy_waiters_t waiters;
     policy_refused_t refused;
     share_events_t events;
-    char *closed;    // names the closed namespaces of the last rendering; NULL: none
-    char *set_aside; // names a policy that the last rendering has left out; NULL: none
+    char *closed;     // names the closed namespaces of the last rendering; NULL: none
+    char *set_aside;  // names a policy that the last rendering has left out; NULL: none
+    char *namespaces; // as in the file of policy_namespaces.h; NULL: not written yet
     child_t nft;
     policy_table_t applied; // empty: the kernel's table is not known, or none is wanted
     policy_table_t next;    // while nft runs
@@ -209,6 +212,23 @@ static void run_nft(actor_t *me, policy_actor_t *self, const char *input) {
     fail(me, self, why.text, "`sudo apt install nftables`");
 }
 
+// The policies are sorted by their keys.
+static void note_namespaces(actor_t *me, policy_actor_t *self, bool is_in_force) {
+    const records_t all = is_in_force ? informer_all(self->view.policies) : (records_t){};
+    text_t lines = {.arena = actor_arena(me)};
+    for (size_t i = 0; i < all.len; i++)
+        if (!i || !streq(all.at[i]->namespace_, all.at[i - 1]->namespace_))
+            text_addf(&lines, "%s\n", all.at[i]->namespace_);
+    if (self->namespaces && streq(self->namespaces, text_str(&lines))) return;
+    why_t why;
+    if (needed_disks_check_data(self->args->run_dir, self->args->data_dir, &why) ||
+        policy_namespaces_write(self->args->data_dir, text_str(&lines), &why))
+        return log_warn(actor_address(me), "cannot record the namespaces with policies: %s",
+                        why.text);
+    free(self->namespaces);
+    self->namespaces = str_dup(text_str(&lines));
+}
+
 static void remove_table(actor_t *me, policy_actor_t *self) {
     bool has_table = self->applied.objects.len || policy_kernel_has_rules();
     policy_waiters_mark_rendered(&self->waiters, NULL);
@@ -228,7 +248,7 @@ static void write_table(actor_t *me, policy_actor_t *self) {
     policy_world_t world = policy_view_world(&self->view, actor_arena(me));
     const char *range = policy_view_own_range(&self->view);
     world.lacks_marks = dev_machine_is(); // Linux lets no user namespace change a packet
-    world.ingress_uid = world.lacks_marks ? 0 : self->ingress_uid;
+    world.ingress_uid = self->ingress_uid;
     world.bridge = policy_kernel_find_bridge(actor_arena(me), range);
     self->lacks_bridge_filter = range && !policy_kernel_filter_bridge(world.bridge);
     policy_rendered_t rendered;
@@ -290,6 +310,7 @@ static void settle(actor_t *me) {
     if (!is_urgent && (self->is_backing_off || !(self->is_dirty || self->view.has_changed))) return;
     self->is_dirty = self->view.has_changed = self->is_backing_off = self->has_saved_table = false;
     policy_table_done(&self->lost);
+    note_namespaces(me, self, is_in_force);
     if (is_in_force)
         write_table(me, self);
     else
@@ -372,6 +393,7 @@ static void stop(actor_t *me) {
     policy_table_done(&self->lost);
     share_events_done(&self->events);
     free(self->set_aside);
+    free(self->namespaces);
     free(self->closed);
     free(self->problem);
 }
@@ -398,7 +420,8 @@ static const actor_def_t policy_actor = {.role = "policy",
 
 static bool is_on(const network_settings_t *settings) { return settings->has_policies; }
 static bool has_leftovers(const proxy_args_t *args) {
-    return policy_kernel_has_rules() || policy_saved_exists(args->run_dir);
+    return policy_kernel_has_rules() || policy_saved_exists(args->run_dir) ||
+           policy_namespaces_exist(args->data_dir);
 }
 
 const proxy_part_t policy_part = {&policy_actor, is_on, &networkpolicy_kind, has_leftovers};

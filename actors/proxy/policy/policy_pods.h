@@ -17,7 +17,7 @@ typedef struct {
     size_t namespaces_len;
     const Core__Node *const *nodes;
     size_t nodes_len;
-    unsigned ingress_uid; // of HAProxy on this node; 0: its connections are not marked
+    unsigned ingress_uid; // of HAProxy on this node; 0: its connections count as those of the node
     bool lacks_marks;     // no node can mark them, so each connection of a node counts as HAProxy's
 } policy_world_t;
 

@@ -7,6 +7,7 @@
 #define HOOK(name)  "type filter hook " name " priority -5;"
 // The server sends the replies, so its address and port are their source.
 #define SERVER_PORT "ct reply proto-src"
+#define NODE_CHAIN  "to_node"
 
 typedef struct {
     ip_family_t family;
@@ -250,15 +251,21 @@ static const policy_object_t *blocks_set(renderer_t *r, const policy_rule_t *rul
 // ---- the built-in ingress -----------------------------------------------------------------------
 // HAProxy connects from its node's address. So do clients of node ports, whose address the node has
 // replaced. Only HAProxy's first packet leaves with 255 hops: a forwarded one has fewer (RFC 5082).
-static void add_ingress_mark(renderer_t *r) {
+//
+// Its connections to the pods of this node pass no forward hook, so they are judged here.
+static void add_ingress_chain(renderer_t *r) {
     text_t rules = {.arena = r->scratch};
+    const unsigned uid = r->world->ingress_uid;
+    if (!uid) return;
     EACH_FAMILY(f) {
-        text_addf(&rules, "meta skuid %u ct state new %s set 255\n", r->world->ingress_uid,
-                  f->hops);
+        if (r->world->nodes_len > 1 && !r->world->lacks_marks)
+            text_addf(&rules, "meta skuid %u ct state new %s set 255\n", uid, f->hops);
+        text_addf(&rules, "meta skuid %u %s vmap @" POLICY_INGRESS_CHAIN "%c\n", uid, f->server,
+                  f->digit);
     }
     policy_object_t *chain = policy_table_add(r->table, POLICY_OBJECT_CHAIN, "from_ingress");
     chain->declaration = HOOK("output");
-    chain->rules = arena_strdup(&r->table->arena, r->world->ingress_uid ? text_str(&rules) : "");
+    set_rules(r, chain, &rules);
 }
 
 // A node's packets into a tunnel have the first address of its range.
@@ -290,7 +297,7 @@ static const policy_object_t *nodes_set(renderer_t *r, const family_words_t *f) 
     return set;
 }
 
-// This node's own HAProxy always reaches the pod. The forward hook sees one hop less.
+// Admits the HAProxy of other nodes. The forward hook sees one hop less.
 static void add_ingress_rules(renderer_t *r, const char *verdict, text_t *rules) {
     EACH_FAMILY(f) {
         if (r->world->nodes_len < 2 || !r->pods.has_family[f->family]) continue;
@@ -300,6 +307,15 @@ static void add_ingress_rules(renderer_t *r, const char *verdict, text_t *rules)
         text_addf(rules, "%s @%s ct state established %s\n", f->client, nodes, verdict);
         text_addf(rules, "%s @%s %s%s\n", f->client, nodes, mark, verdict);
     }
+}
+
+// Admits this node's HAProxy. It connects from the pods' gateway, but a rule may also name it by
+// the node's address. Of all packets in a policy's chain, only its own have a socket.
+static void add_own_ingress_rule(renderer_t *r, const network_policy_t *policy,
+                                 const policy_rule_t *rule, const char *verdict, text_t *rules) {
+    if (r->world->ingress_uid &&
+        policy_rule_names_ingress(r->scratch, policy, rule, r->ingress, r->own_node))
+        text_addf(rules, "meta skuid != 0 %s\n", verdict);
 }
 
 // ---- policies -----------------------------------------------------------------------------------
@@ -324,8 +340,10 @@ static void add_rule(renderer_t *r, const network_policy_t *policy, policy_direc
                 text_addf(rules, "%s @%s %s\n", direction == POLICY_INGRESS ? f->client : f->server,
                           sets[i]->name, verdict);
     }
-    if (direction == POLICY_INGRESS && policy_rule_names(r->scratch, policy, rule, &r->ingress))
+    if (direction != POLICY_INGRESS) return;
+    if (policy_rule_names(r->scratch, policy, rule, &r->ingress))
         add_ingress_rules(r, verdict, rules);
+    add_own_ingress_rule(r, policy, rule, verdict, rules);
 }
 
 // The node's DNS server is no pod and has another port, so no ordinary rule matches it.
@@ -463,6 +481,19 @@ static void add_address_sets(renderer_t *r, const family_words_t *f) {
                   &none);
 }
 
+// The address of the DNS server is one of the node, so its other ports would lead to the node's
+// programs.
+static void close_dns_address(const renderer_t *r, text_t *rules) {
+    static const char *const protocols[] = {"tcp", "udp", "sctp"};
+    for (size_t i = 0; i < LENGTH_OF(r->world->dns_ips); i++) {
+        const ip_t ip = r->world->dns_ips[i];
+        for (size_t k = 0; ip.family && k < LENGTH_OF(protocols); k++)
+            text_addf(rules, "%s %s meta l4proto %s " SERVER_PORT " != { %d, %d } goto refuse\n",
+                      families[ip.family == IP_V6].server, ip_print(r->scratch, ip), protocols[k],
+                      NODE_DNS_ASKED_PORT, NODE_DNS_PORT);
+    }
+}
+
 // `accept` ends only its own base chain, so each direction has one.
 static void add_base_chain(renderer_t *r, const char *name, const char *hook,
                            policy_direction_t direction) {
@@ -471,6 +502,7 @@ static void add_base_chain(renderer_t *r, const char *name, const char *hook,
     text_t rules = {.arena = r->scratch};
     text_add(&rules, "ct state related accept\n"
                      "icmpv6 type 135-136 ip6 hoplimit 255 accept\n"); // neighbour discovery
+    if (streq(name, NODE_CHAIN)) close_dns_address(r, &rules);
     EACH_FAMILY(f) {
         if (r->world->bridge)
             text_addf(&rules, "%s \"%s\" %s %s != @known%c drop\n",
@@ -538,8 +570,8 @@ static void render_table(renderer_t *r, policy_rendered_t *ret_rendered) {
     add_isolated(r, POLICY_EGRESS, ret_rendered->locals);
     add_base_chain(r, "egress", HOOK("forward"), POLICY_EGRESS);
     add_base_chain(r, POLICY_INGRESS_CHAIN, HOOK("forward"), POLICY_INGRESS);
-    add_base_chain(r, "to_node", HOOK("input"), POLICY_EGRESS);
-    if (r->world->nodes_len > 1) add_ingress_mark(r);
+    add_base_chain(r, NODE_CHAIN, HOOK("input"), POLICY_EGRESS);
+    add_ingress_chain(r);
     ret_rendered->steps = r->costs[COST_STEPS];
     ret_rendered->set_aside = r->set_aside;
     policy_pods_done(&r->pods);

@@ -1,7 +1,8 @@
 // policy_render - turns policies, pods and namespaces into the nftables table of one node. Pure.
 //
 //     forward ─► egress, ingress ─┬─► map of isolated pods ─► pod_N ─┬─► policy_N ─► ports_N
-//     input ───► to_node ─────────┘                                  └─► refuse
+//     input ───► to_node ─────────┤                                  └─► refuse
+//     output ──► from_ingress ────┘
 //
 // Rules match the addresses and the port of a packet's connection, after the translation of a
 // service's address. So they judge replies like requests, and a change also ends open connections.

@@ -174,6 +174,6 @@ err_t accept_settings(arena_t *arena, const topology_vars_t *vars, const char *p
 }
 
 err_t accept_ports(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
-    return report(remove_mark(arena, vars->run, PORT_WAIT_FILE, why),
+    return report(remove_mark(arena, vars->data, PORT_WAIT_FILE, why),
                   "The ingress takes its ports as soon as they are free.");
 }

@@ -131,7 +131,8 @@ void policy_facts_want(const node_wanted_t *w) {
                             .namespaces = (const void *)all->namespaces.at,
                             .namespaces_len = all->namespaces.len,
                             .nodes = (const void *)all->nodes.at,
-                            .nodes_len = all->nodes.len};
+                            .nodes_len = all->nodes.len,
+                            .ingress_uid = 1}; // the number is in no fact
     const Core__Service *dns = wanted_world_service(all, "kube-system/kube-dns");
     for (size_t i = 0; dns && i < dns->spec->n_clusterips && i < LENGTH_OF(world.dns_ips); i++)
         world.dns_ips[i] = ip_parse(dns->spec->clusterips[i]);

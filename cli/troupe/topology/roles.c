@@ -24,6 +24,8 @@ static void find_own_ports(const topology_t *t, const char *name, arena_t *arena
     const kubelet_args_t *kubelet = role_named_args("kubelet", name, t, arena);
     if (gateway) own->api = (own_port_t){gateway->address, gateway->port};
     if (kubelet) own->kubelet = (own_port_t){kubelet->address, kubelet->port};
+    own->data_dir = t->vars.data;
+    ((proxy_args_t *)args)->data_dir = kubelet ? kubelet->data_dir : t->vars.data;
 }
 
 static const char *settings_file_of(const topology_t *t, arena_t *arena, const char *name) {

@@ -177,6 +177,17 @@ bool policy_rule_names(arena_t *arena, const network_policy_t *policy, const pol
     return false;
 }
 
+bool policy_rule_names_ingress(arena_t *arena, const network_policy_t *policy,
+                               const policy_rule_t *rule, policy_end_t ingress,
+                               const Core__Node *node) {
+    for (size_t i = 0; node && node->status && i < node->status->n_addresses; i++) {
+        const Core__NodeAddress *address = node->status->addresses[i];
+        if (!streq(or_empty(address->type), "InternalIP")) continue;
+        *(ingress.ip.family ? &ingress.pod_ip : &ingress.ip) = ip_parse(address->address);
+    }
+    return policy_rule_names(arena, policy, rule, &ingress);
+}
+
 int policy_matching_rule(arena_t *arena, const network_policy_t *policy,
                          policy_direction_t direction, const policy_flow_t *flow) {
     const policy_end_t *peer = direction == POLICY_INGRESS ? &flow->from : &flow->to;

@@ -68,7 +68,7 @@ typedef struct {
     ip_t ip;
     const Core__Pod *pod;              // one that policies cover; NULL: another address
     const Core__Namespace *namespace_; // of the pod; NULL: no namespace selector matches
-    ip_t pod_ip; // set only for the DNS server: an ipBlock also matches this address
+    ip_t pod_ip; // of the DNS server or the ingress: an ipBlock also matches this address
 } policy_end_t;
 
 typedef struct {
@@ -86,3 +86,8 @@ int policy_matching_rule(arena_t *arena, const network_policy_t *policy,
 // Returns true if one of the rule's peers matches. It ignores the ports.
 bool policy_rule_names(arena_t *arena, const network_policy_t *policy, const policy_rule_t *rule,
                        const policy_end_t *end);
+// The same for the built-in ingress on the node of the server. `ingress` has policy_ingress_pod. An
+// ipBlock matches with an InternalIP of `node`, which may be NULL.
+bool policy_rule_names_ingress(arena_t *arena, const network_policy_t *policy,
+                               const policy_rule_t *rule, policy_end_t ingress,
+                               const Core__Node *node);

@@ -355,11 +355,11 @@ soon "a port that a program has delays no other" '^8001 ' fetch http://taken:808
 soon "and gives an event" 'node w1 does not serve port 8081' ctl get events
 check "its listener is not programmed" until_true 30 is '^Programmed=False Pending .*node w1' conditions gateway/taken '.listeners[0]'
 check "unlike the other one" is '^Programmed=True' conditions gateway/taken '.listeners[1]'
-await 15 test -e "$WORK/w1/run/ingress-port-taken"
+await 15 test -e "$WORK/w1/data/ingress-port-taken"
 kill_actors w1
 route later "{$(to 8002)}"
 soon "after a restart, port 80 does not wait with it" '^8002 ' fetch http://later/
-kill "$squatter"; rm "$WORK/w1/run/ingress-port-taken"
+kill "$squatter"; rm "$WORK/w1/data/ingress-port-taken"
 soon "it is served when the program has gone and the wait is ended" '^8001 ' fetch http://taken:8081/
 check "and is programmed then" until_true 30 is '^Programmed=True' conditions gateway/taken '.listeners[0]'
 

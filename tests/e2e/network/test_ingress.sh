@@ -124,7 +124,7 @@ ingress main "tls: [{hosts: [secure.test], secretName: site}, {hosts: ['*.wild.t
     $(rule grpc.wild.test "$(path Prefix / grpc)") $(rule socket "$(path Prefix / 80 socket)")
     $(rule inner "$(path Prefix / https)") $(rule sticky "$(path Prefix / 80 sticky)")]"
 soon "a taken port gives an event" is 'PortTaken node m1: another program listens on port 443' events_of main
-await 15 test -e "$WORK/m1/run/ingress-port-taken"
+await 15 test -e "$WORK/m1/data/ingress-port-taken"
 kill "$squatter"
 soon "a program that pauses keeps its port" is 'PortTaken node m1: another program had port' events_of main
 check "so nothing listens there" prints_no_line ':443 ' on m1 ss -ltn

@@ -104,8 +104,15 @@ policy() { apply <<< "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, me
 check "a node port leads to the pod" is ' 200$' fetch "http://$IP:30081/"
 policy other
 WAIT=1 soon "a policy for other pods closes the way through the master" ' 000$' fetch http://inside/
+AT=${IP_OF[w1]} WAIT=1 soon "and that through the pod's own node" ' 000$' fetch http://inside/
+check "whose other programs reach the pod" on w1 curl -sf --noproxy '*' -m "$(limit_s 5)" "http://$(ctl get endpoints echo -o jsonpath='{.subsets[0].addresses[0].ip}'):8001/"
+apply <<< "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: only}, spec: {podSelector: {}, ingress: [{from: [{ipBlock: {cidr: ${IP_OF[w1]}/32}}]}]}}"
+AT=${IP_OF[w1]} WAIT=2 soon "a block with that node's address opens it" ' 200$' fetch http://inside/
+policy other
+AT=${IP_OF[w1]} WAIT=1 await 15 is ' 000$' fetch http://inside/
 policy traefik
-WAIT=2 soon "one for Traefik opens it" ' 200$' fetch http://inside/
+AT=${IP_OF[w1]} WAIT=2 soon "so does a policy for Traefik" ' 200$' fetch http://inside/
+WAIT=2 soon "also through the master" ' 200$' fetch http://inside/
 WAIT=1 check "but not that of the node port" is ' 000$' fetch "http://$IP:30081/"
 check_agreement
 configure podNetwork=vxlan
@@ -120,8 +127,11 @@ configure "ingressAddress=$FLOATING"
 AT=$FLOATING WAIT=2 soon "Ingresses are served at their own address" '^8001 .* 200$' fetch http://inside/
 soon "their status has it" "^$FLOATING$" ctl get ingress inside -o jsonpath='{.status.loadBalancer.ingress[*].ip}'
 WAIT=2 AT=$FLOATING check "node ports are closed there" is ' 000$' fetch http://inside:30081/
-ctl patch -n kube-system service/troupe-ingress -p '{"spec": {"loadBalancerSourceRanges": ["192.0.2.0/24"]}}' > /dev/null
-soon "source ranges on its Service give a warning" IgnoredSourceRanges ctl get events -n kube-system
+check "source ranges on its Service are refused" is 'source ranges cannot limit' \
+    ctl patch -n kube-system service/troupe-ingress -p '{"spec": {"loadBalancerSourceRanges": ["192.0.2.0/24"]}}'
+apply <<< "{apiVersion: v1, kind: Service, metadata: {name: rival}, spec: {externalIPs: [$IP], ports: [{port: 443}]}}"
+soon "a Service that takes a port of the Ingresses gets an event" 'PortTaken .*rival .*443/TCP' ctl get events
+ctl delete service rival > /dev/null
 first=$(holder) second=$([ "$first" = m1 ] && echo w1 || echo m1)
 ctl label node "$first" node.kubernetes.io/exclude-from-external-load-balancers= > /dev/null
 soon "it moves to another node" "^$second$" holder
@@ -140,8 +150,8 @@ ctl label node "$second" node.kubernetes.io/exclude-from-external-load-balancers
 condition() { ctl get node "$first" -o jsonpath='{.status.conditions[?(@.type=="IngressNotServed")].message}'; }
 check "a node whose port is taken gets a condition" until_true 30 is 'listens on port 80' condition
 soon "and does not keep the address" "^$second$" holder
-await 15 test -e "$WORK/$first/run/ingress-port-taken"
-kill "$squatter"; rm "$WORK/$first/run/ingress-port-taken"
+await 15 test -e "$WORK/$first/data/ingress-port-taken"
+kill "$squatter"; rm "$WORK/$first/data/ingress-port-taken"
 check "the condition ends with its cause" until_true 40 is '^$' condition
 configure ingressAddress=none
 soon "without the setting no node has it" '^$' holder

@@ -135,6 +135,10 @@ check "the DNS server is closed" is_closed web dns 53
 policy shop/web "podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [{to: [{ipBlock: {cidr: 10.244.0.0/16}}]}]" > /dev/null
 check "a block with the pod range opens it" until_true 10 ctl -n shop exec web -- nslookup db.shop.svc.cluster.local
 check "and explain-traffic agrees" ctl explain-traffic shop/web "${ADDRESS[dns]}:53/udp"
+policy shop/web "podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [$to_lan, {to: [{ipBlock: {cidr: ${ADDRESS[dns]}/32}}]}]" > /dev/null
+allowed "a block with the server's address and no port is in force" web lan 80
+allowed "it opens the server" web dns 53
+denied "but no program of the node at that address" web dns 80
 policy shop/web "podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [$to_db]" > /dev/null
 await 10 is_closed web dns 53
 policy shop/web "podSelector: {matchLabels: {app: web}}, policyTypes: [Egress], egress: [$to_db, $to_dns]" > /dev/null
@@ -231,8 +235,30 @@ troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
 handle=$(table_handle); on w1 nft flush map inet troupe_policy ingress4
 cluster w1 up -d --wait 1 > /dev/null 2>&1
 check "and a change while the worker was down" until_true 20 is_rewritten
+troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
+on w1 nft flush ruleset; rm "$saved" # as after a boot
+mkdir "$WORK/static"
+printf 'staticPodPath: %s\npodCIDR: %s\n' "$WORK/static" "${ADDRESS[db]%.*}.0/24" >> "$WORK/w1/config/kubelet.yaml"
+for ns in shop default; do pod "$ns/static" w1 db "exec sleep 3600 # static-$ns" | sed '/nodeName/d; /^---/d; s/exec sleep 3600/sleep 3600; exit/' > "$WORK/static/$ns.yaml"; done
+is_waiting() { runs_static "$1"; [ $? = 1 ]; }
+runs_static() { on w1 pgrep -f "[s]tatic-$1"; }
+cluster w1 up -d --wait 1 > /dev/null 2>&1
+check "without a master, a static pod starts in a namespace without policies" until_true 30 runs_static default
+wait_s 3
+check "but not in one with a policy" is_waiting shop
 check "the master starts again" cluster m1 up -d
+check "and then that pod" until_true 60 runs_static shop
+rm "$WORK"/static/*.yaml
 await 60 ctl exec -n shop db -- true
+
+# ---- a bridge that the CNI plugin has made ------------------------------------------------------------
+on w2 ip link del cni0 # the node makes it again only with its next check
+{ pod shop/db2 w2 db; pod shop/near2 w2 other; } | ctl apply -f - > /dev/null
+await 30 ctl -n shop wait --for=condition=Ready pod/db2 pod/near2 --timeout=1s
+enter shop/db2; enter shop/near2; serve db2
+await 10 is_open w2 db2 80
+check "its first pods are kept apart" was_refused near2 db2 80
+await 30 is_open far db 5432
 
 # ---- a namespace above its share ----------------------------------------------------------------------
 large() { # NAME FIRST-PORT

@@ -98,7 +98,7 @@ Test(policy_render, a_rule_for_coredns_opens_the_dns_server_of_the_node)
     "spec.egress[0].to[0].namespaceSelector.matchExpressions[0].key=x; "                 \
     "spec.egress[0].to[0].namespaceSelector.matchExpressions[0].operator=DoesNotExist; " \
     "spec.egress[0].to[0].podSelector.matchLabels[k8s-app]="
-    cr_expect(!strstr(CHANGE(TO_DNS "other", POD("db", "here", "10.0.0.2")), "10.96.0.10"));
+    cr_expect(!strstr(CHANGE(TO_DNS "other", POD("db", "here", "10.0.0.2")), "6453 accept"));
     const char *input = CHANGE(TO_DNS "kube-dns", POD("db", "here", "10.0.0.2"));
     cr_expect(strstr(input, "10.96.0.10 meta l4proto udp ct reply proto-src 6453 accept"), "%s",
               input);
@@ -109,7 +109,7 @@ Test(policy_render, a_block_with_the_pod_range_opens_the_dns_server_too)
 {
 #define TO_BLOCK \
     "metadata.namespace=shop; spec.policyTypes[0]=Egress; spec.egress[0].to[0].ipBlock.cidr="
-    static const char rule[] = "10.96.0.10 meta l4proto udp";
+    static const char rule[] = "10.96.0.10 meta l4proto udp ct reply proto-src 6453 accept";
     const char *pod = POD("db", "here", "10.0.0.2");
     cr_expect(!strstr(CHANGE(TO_BLOCK "10.0.0.2/32", pod), rule));
     cr_expect(!strstr(
