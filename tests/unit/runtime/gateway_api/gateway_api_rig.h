@@ -80,22 +80,14 @@ static void rig_copy_metadata(arena_t *arena, const node_t *from, Meta__ObjectMe
     meta->n_annotations = built->n_annotations;
 }
 
-// Fills in the view's lists and functions. A given `find_service` stays.
-static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_api_view_t view) {
+static void rig_read_lists(arena_t *arena, const char *yaml, gateway_api_view_t *view) {
     nodes_t all;
     why_t why;
     cr_assert_eq(node_parse_yaml(arena, yaml, strlen(yaml), SIZE_MAX, SIZE_MAX, &all, &why), ERR_OK,
                  "%s", why.text);
-    view.is_on = true;
-    if (!view.find_service) view.find_service = rig_find_service;
-    view.find_namespace = rig_find_namespace;
-    view.secret_problem = rig_secret_problem;
-    view.find_bundle = rig_find_bundle;
-    view.service_problem = rig_service_problem;
-    view.arg = arena;
     for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
         const ProtobufCMessage **at = ARENA_ARRAY(arena, const ProtobufCMessage *, all.len + 1);
-        view.lists[k].at = at;
+        view->lists[k].at = at;
         for (size_t i = 0; i < all.len; i++) {
             if (!streq(node_get_str(all.at[i], "kind"), gateway_api_names[k].name)) continue;
             ProtobufCMessage *object = msg_new(arena, &custom__object__descriptor);
@@ -107,9 +99,21 @@ static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_
             meta->creationtimestamp = msg_new(arena, &meta__time__descriptor);
             meta->creationtimestamp->seconds = (int64_t)i + 1;
             custom_set_content(arena, object, all.at[i]);
-            at[view.lists[k].len++] = object;
+            at[view->lists[k].len++] = object;
         }
     }
+}
+
+// Fills in the view's lists and functions. A given `find_service` stays.
+static gateway_api_plan_t rig_plan_of(arena_t *arena, const char *yaml, gateway_api_view_t view) {
+    rig_read_lists(arena, yaml, &view);
+    view.is_on = true;
+    if (!view.find_service) view.find_service = rig_find_service;
+    view.find_namespace = rig_find_namespace;
+    view.secret_problem = rig_secret_problem;
+    view.find_bundle = rig_find_bundle;
+    view.service_problem = rig_service_problem;
+    view.arg = arena;
     return gateway_api_plan(arena, &view);
 }
 
