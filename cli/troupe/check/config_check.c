@@ -116,13 +116,14 @@ static bool warn_of_hang(config_checker_t *c, config_place_t at) {
     return true;
 }
 
-static void check_named_file(config_checker_t *c, config_place_t at,
+// `out` gets the mistakes with which the file can still be read.
+static void check_named_file(config_checker_t *c, config_place_t at, text_t *out,
                              err_t (*check)(const char *path, text_t *warnings, why_t *why)) {
     if (!at.node || !*at.node->text || warn_of_hang(c, at)) return;
     text_t warnings = {.arena = c->arena};
     why_t why = {0};
     err_t err = check(at.node->text, &warnings, &why);
-    add_once(&c->found.warnings, text_str(&warnings));
+    add_once(out, text_str(&warnings));
     if (err) report(&c->found.errors, at, "%s", why.text);
     c->found.lacks_file |= err == ERR_NOT_FOUND;
 }
@@ -145,7 +146,7 @@ static void check_apiserver(config_checker_t *c, const checked_actor_t *a) {
     const apiserver_args_t *args = a->args;
     uint64_t bits = 0;
     why_t why;
-    check_named_file(c, place_of(c, a, "encryptionKeys"), sealed_keys_check);
+    check_named_file(c, place_of(c, a, "encryptionKeys"), &c->found.warnings, sealed_keys_check);
     if (admission_disable(args->disabled_plugins.at, args->disabled_plugins.len, &bits, &why))
         report(&c->found.errors, place_of(c, a, "disabledAdmissionPlugins"), "%s", why.text);
     if (admission_enable(args->enabled_plugins.at, args->enabled_plugins.len, &bits, &why))
@@ -177,9 +178,11 @@ static void check_client_ca(config_checker_t *c, config_place_t at) {
 
 static void check_gateway(config_checker_t *c, const checked_actor_t *a) {
     check_own_address(c, place_of(c, a, "address"));
-    check_named_file(c, place_of(c, a, "tokenFile"), check_tokens);
-    check_named_file(c, place_of(c, a, "authenticationConfig"), check_authentication);
-    check_named_file(c, place_of(c, a, "auditPolicy"), check_audit_policy);
+    // A mistake in these gives a user other rights, or leaves requests out of the log.
+    check_named_file(c, place_of(c, a, "tokenFile"), &c->found.errors, check_tokens);
+    check_named_file(c, place_of(c, a, "authenticationConfig"), &c->found.errors,
+                     check_authentication);
+    check_named_file(c, place_of(c, a, "auditPolicy"), &c->found.errors, check_audit_policy);
     check_client_ca(c, place_of(c, a, "clientCAFile"));
     (void)warn_of_hang(c, place_of(c, a, "auditLog"));
 }
@@ -387,6 +390,7 @@ config_findings_t config_check(arena_t *arena, const topology_t *t) {
     check_domain(&c);
     check_backups(&c);
     check_flags(&c);
+    config_notes_unknown_keys(&c.found.errors, t);
     config_notes(&c.found.notes, t);
     return c.found;
 }

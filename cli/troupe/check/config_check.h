@@ -4,7 +4,8 @@
 // config.h checks keys, types and numbers. This module checks what a string must look like and
 // whether options agree with each other. It finds three classes of mistakes:
 //
-//     error      Troupe cannot start or run with this value. It is always refused.
+//     error      Troupe cannot run with this value, or a protection would be off. It is always
+//                refused.
 //     warning    Troupe runs, but not as the file intends. Earlier releases accepted such values,
 //                so they are refused only where the data folder is new.
 //     note       A file, key or value has no effect. It is never refused (config_notes.h).

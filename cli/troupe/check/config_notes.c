@@ -51,13 +51,13 @@ static void note_unknown_keys(text_t *out, const char *file, const node_t *map) 
         const config_place_t at = {file, &key};
         const char *instead = instead_of_k3s(out->arena, n->key), *near = setting_nearest(n->key);
         if (instead)
-            add_note(out, at, "this key of k3s is ignored; %s", instead);
+            add_note(out, at, "this key of k3s has no effect; %s", instead);
         else if (cluster_key_find(n->key))
-            add_note(out, at, "is ignored here; type `troupe config set %s=VALUE`", n->key);
+            add_note(out, at, "has no effect here; type `troupe config set %s=VALUE`", n->key);
         else if (near)
-            add_note(out, at, "this unknown key is ignored; did you mean %s?", near);
+            add_note(out, at, "unknown key; did you mean %s?", near);
         else
-            add_note(out, at, "this unknown key is ignored; `troupe config explain` lists all");
+            add_note(out, at, "unknown key; `troupe config explain` lists all");
     }
 }
 
@@ -240,6 +240,12 @@ static void note_backups(text_t *out, const topology_t *t) {
                      config.recipients.at[i]);
 }
 
+void config_notes_unknown_keys(text_t *out, const topology_t *t) {
+    settings_t settings;
+    if (!settings_load(out->arena, vars_settings(&t->vars), &settings, nullptr))
+        note_unknown_keys(out, settings.file, settings.in_file);
+}
+
 void config_notes(text_t *out, const topology_t *t) {
     settings_t settings;
     if (settings_load(out->arena, vars_settings(&t->vars), &settings, NULL))
@@ -247,7 +253,6 @@ void config_notes(text_t *out, const topology_t *t) {
     if (settings.kind && !is_in_use(out->arena, t, settings.file))
         add_note(out, (config_place_t){settings.file, settings.kind},
                  "with this key the whole file is ignored; remove the line");
-    note_unknown_keys(out, settings.file, settings.in_file);
     note_unknown_keys(out, settings.flags_file, settings.in_flags);
     note_overridden(out, t, &settings);
     note_relative_paths(out, t, &settings);

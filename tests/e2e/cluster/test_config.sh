@@ -19,8 +19,9 @@ check_text "up --help has the settings" '--max-pods=N' "$("$BIN/troupe" up --hel
 # ---- a machine ---------------------------------------------------------------------------------------------------
 printf 'maxPods: 20\napiPort: 7443\nnodeLabels: [disk=ssd]\ntls-san: [old.example.org]\n' > "$settings"
 check_text "a wrong flag is refused" '--max-pods: maxPods: must be a whole number' "$(cluster m1 init --max-pods many 2>&1)"
-said=$(cluster m1 init --workload --max-pods 30 --cert-sans api.example.org 2>&1)
-check_text "a key of k3s gets a warning" 'config.yaml:4: tls-san: this key of k3s is ignored' "$said"
+check_text "a key of k3s is refused" '^troupe init: .*config.yaml:4: tls-san: this key of k3s has no effect' "$(cluster m1 init 2>&1)"
+sed -i /^tls-san/d "$settings"
+check "without it the cluster starts" cluster m1 init --workload --max-pods 30 --cert-sans api.example.org
 eventually "the flag wins over the file" node_has .status.capacity.pods 30
 check "the node has the label of the file" node_has .metadata.labels.disk ssd
 eventually "the gateway has the port of the file and the name of the flag" has_name

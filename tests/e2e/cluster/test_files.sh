@@ -49,9 +49,9 @@ sed -i '/Range/d' "$config/controllers.yaml"
 policy 'resources: [{resources: events}]'
 check_text "a policy that cannot work is refused" '^troupe up: .*policy.yaml:5: resources: must be a list' "$(cluster m1 up -d 2>&1)"
 policy 'user: [ben]'
-said=$(cluster m1 up -d 2>&1) && ok "one that has worked still starts" || not_ok "one that has worked still starts"
-check_text "with a warning on the terminal" 'warn .*policy.yaml:5: user: unknown key' "$said"
-check "and in the log" grep -q 'warn .*policy.yaml:5' "$WORK/m1/data/troupe.log"
+check_text "so is one whose mistyped key would turn the log off" '^troupe up: .*policy.yaml:5: user: unknown key' "$(cluster m1 up -d 2>&1)"
+policy 'users: [ben]'
+check "with a right one it starts" cluster m1 up -d
 
 # shellcheck disable=SC2086
 check "a master without files joins" cluster m2 join --master $line

@@ -194,7 +194,7 @@ Test(settings, a_wrong_value_names_its_source)
     expect_has(config_check(&arena, &worker).errors, "--pod-range: podRange: has no effect");
 }
 
-Test(settings, unknown_files_and_keys_stop_no_start)
+Test(settings, an_unknown_key_stops_the_start_and_an_unknown_file_does_not)
 {
     put("config.yaml", "tls-san: [a]\nmaxPod: 5\ntoken: secret\ningress: off\nmaxPods: 7");
     put("kubelet.yml", "kind: Kubelet");
@@ -202,15 +202,19 @@ Test(settings, unknown_files_and_keys_stop_no_start)
     put("other.yaml", "kind: Topology");
     put("policy.yaml", "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None}]");
     const text_t notes = check("--audit-policy=etc/policy.yaml").notes;
-    expect_has(notes, "config.yaml:1: tls-san: this key of k3s is ignored; Troupe has certSANs");
-    expect_has(notes, "config.yaml:2: maxPod: this unknown key is ignored; did you mean maxPods?");
-    expect_has(notes, "`troupe config set ingress=VALUE`");
+    const text_t errors = check("").errors;
+    expect_has(errors,
+               "config.yaml:1: tls-san: this key of k3s has no effect; Troupe has certSANs");
+    expect_has(errors, "config.yaml:2: maxPod: unknown key; did you mean maxPods?");
+    expect_has(errors, "`troupe config set ingress=VALUE`");
     expect_has(notes, "kubelet.yml: this file is not read");
     expect_has(notes, "mine.yaml: this file is not read");
-    cr_expect(!strstr(notes.at, "secret") && !strstr(notes.at, "other.yaml") &&
+    cr_expect(!strstr(errors.at, "secret") && !strstr(notes.at, "other.yaml") &&
               !strstr(notes.at, "policy.yaml"));
     cr_expect_eq(kubelet("")->pods_max, 7);
     const topology_t t = start("@cluster-master", "");
+    cr_expect_eq(config_check_start(t.file, &t.vars, 0, NULL), ERR_INVALID);
+    put("config.yaml", "maxPods: 7");
     cr_expect_eq(config_check_start(t.file, &t.vars, 0, NULL), ERR_OK);
     put("config.yaml", "kind: KubeletConfiguration\nmaxPods: 7");
     cr_expect_eq(kubelet("")->pods_max, 0);
