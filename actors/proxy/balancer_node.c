@@ -49,14 +49,16 @@ static void find_taken_ports(balancer_node_t *self, actor_t *me, const Core__Ser
     if (!family || !has_family(service->spec, family)) return;
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
-        if (!is_port_taken(self->own_ports, ip, port)) continue;
+        const bool is_taken = is_port_taken(self->own_ports, ip, port);
         const char *name = load_balancer_port_name(actor_arena(me), port->port, port->protocol);
-        const char *key =
-            ip == self->node_ips[family] ? name : arena_printf(actor_arena(me), "%s %s", ip, name);
+        const char *place = arena_printf(actor_arena(me), "%s %s", ip, name);
+        if (!kept_ports_note(&self->kept, place, is_taken, actor_now_ms(me)) && !is_taken) continue;
+        const char *key = ip == self->node_ips[family] ? name : place;
         map_put(&taken[family], key, self);
         if (!map_get(&self->taken_ports[family], key))
             WARN(self, me, service, "PortInUse",
-                 "node %s does not serve port %s on %s: a program of that machine listens on it",
+                 "node %s does not serve port %s on %s: a program of that machine listens on it; "
+                 "after you have stopped that, run `sudo troupe accept ports` there",
                  self->recorder.host, name, ip);
     }
 }
@@ -292,6 +294,7 @@ bool balancer_node_settle(balancer_node_t *self, actor_t *me, records_t services
         for (size_t k = 0; k < self->other_ips.len; k++)
             find_taken_ports(self, me, service, self->other_ips.at[k], taken);
     }
+    kept_ports_end_pass(&self->kept);
     if (!is_in_use) self->pause_ms = 0;
     if (is_in_use && !self->pause_ms) self->pause_ms = PAUSE_FIRST_MS;
     if (is_in_use && (self->is_due || self->pause_ms != pause_ms))
@@ -310,11 +313,12 @@ bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag) {
     return true;
 }
 
-void balancer_node_start(balancer_node_t *self, const char *node, const own_ports_t *own_ports,
-                         uint64_t first_tag) {
+void balancer_node_start(balancer_node_t *self, actor_t *me, const char *node,
+                         const own_ports_t *own_ports, uint64_t first_tag) {
     *self = (balancer_node_t){
         .timer_tag = first_tag, .own_ports = own_ports, .arp_fd = -1, .is_due = true};
     recorder_init(&self->recorder, "kube-proxy", node, first_tag + 1);
+    kept_ports_init(&self->kept, own_ports->data_dir, actor_now_ms(me));
 }
 
 void balancer_node_stop(balancer_node_t *self) {
@@ -322,6 +326,7 @@ void balancer_node_stop(balancer_node_t *self) {
     map_done(&self->closed);
     arena_done(&self->other_ips_arena);
     if (!self->timer_tag) return;
+    kept_ports_done(&self->kept);
     recorder_done(&self->recorder);
     netlink_destroy(&self->netlink);
     close_fdp(&self->arp_fd);

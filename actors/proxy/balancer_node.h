@@ -6,6 +6,7 @@
 // it holds the addresses that this node announces. The kernel answers for them, also while
 // Troupe is down. Those of IPv4 are on the loopback device; IPv6 needs them on that of the LAN.
 #pragma once
+#include "actors/proxy/kept_ports.h"
 #include "actors/proxy/own_ports.h"
 #include "actors/proxy/rules.h"
 #include "runtime/client/informer.h"
@@ -33,8 +34,9 @@ typedef struct {
     int arp_fd;
     const char *node_ips[IP_V6 + 1]; // by family; borrowed during balancer_node_settle
     map_t taken_ports[IP_V6 + 1];    // by family, as in proxy_objects_t
-    bool serves_all_addresses;       // the proxy sets it
-    balancer_other_ips_t other_ips;  // in `other_ips_arena`
+    kept_ports_t kept;
+    bool serves_all_addresses;      // the proxy sets it
+    balancer_other_ips_t other_ips; // in `other_ips_arena`
     arena_t other_ips_arena;
     bool is_dirty; // the proxy sets it when such a service or the node's address changes
     bool is_due;   // the timer has rung
@@ -45,8 +47,8 @@ typedef struct {
 } balancer_node_t;
 
 // Uses BALANCER_NODE_TAGS tags from `first_tag`. The caller passes replies to `recorder`.
-void balancer_node_start(balancer_node_t *self, const char *node, const own_ports_t *own_ports,
-                         uint64_t first_tag);
+void balancer_node_start(balancer_node_t *self, actor_t *me, const char *node,
+                         const own_ports_t *own_ports, uint64_t first_tag);
 void balancer_node_stop(balancer_node_t *self); // also without a start
 bool balancer_node_on_timer(balancer_node_t *self, actor_t *me, uint64_t tag);
 // `services` are those of load_balancer_index. Returns true if `taken_ports` or

@@ -651,7 +651,7 @@ static err_t open_kernel(actor_t *me, proxy_t *self, why_t *why) {
     if (err) return err;
     flow_sweep_start(&self->flows, me, TAG_FLOWS);
     nft_sync_start(&self->nft, TAG_NFT);
-    balancer_node_start(&self->balancer, self->node, &self->args->own_ports, TAG_BALANCER);
+    balancer_node_start(&self->balancer, me, self->node, &self->args->own_ports, TAG_BALANCER);
     set_kernel_switches(me);
     self->addresses_fd = open_watch(me, NETLINK_WATCH_ADDRESSES);
     read_addresses(me, self);

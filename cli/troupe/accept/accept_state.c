@@ -1,6 +1,7 @@
 #include "cli/troupe/accept/accept_state.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/proxy/ingress/port_wait.h"
+#include "actors/proxy/kept_ports.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/store_ops.h"
 #include "cli/troupe/backup/backup_source.h"
@@ -174,6 +175,9 @@ err_t accept_settings(arena_t *arena, const topology_vars_t *vars, const char *p
 }
 
 err_t accept_ports(arena_t *arena, const topology_vars_t *vars, const char *path, why_t *why) {
-    return report(remove_mark(arena, vars->data, PORT_WAIT_FILE, why),
-                  "The ingress takes its ports as soon as they are free.");
+    const err_t of_balancers = remove_mark(arena, vars->data, KEPT_PORTS_FILE, why);
+    if (of_balancers && of_balancers != ERR_NOT_FOUND) return of_balancers;
+    const err_t err = remove_mark(arena, vars->data, PORT_WAIT_FILE, why);
+    return report(err == ERR_NOT_FOUND && !of_balancers ? ERR_OK : err,
+                  "The ingress and load balancers take their ports as soon as they are free.");
 }

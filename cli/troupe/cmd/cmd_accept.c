@@ -22,7 +22,7 @@ static const accept_row_t rows[] = {
      .needs_stop = true},
     {"original", "start a machine that was taken for a clone", accept_original, .needs_stop = true},
     {"settings", "restore a backup that is newer than this machine's settings", accept_settings},
-    {"ports", "let the ingress take ports that another program has just had", accept_ports},
+    {"ports", "let Troupe take ports that another program has just had", accept_ports},
 };
 
 typedef struct {

@@ -4,6 +4,7 @@
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/ingress/certificate_files.h"
 #include "actors/proxy/ingress/haproxy_process.h"
+#include "actors/proxy/kept_ports.h"
 #include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/policy/policy_table.h"
 #include "actors/proxy/proxy_actor.h"
@@ -19,6 +20,7 @@
 #include "runtime/base/version.h"
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/program.h"
+#include <ctype.h>
 #include <errno.h>
 #include <glob.h>
 #include <sys/un.h>
@@ -86,6 +88,16 @@ static void read_listeners(const char *protocol, state_facts_t *facts) {
                                   is_ipv6 ? "6" : ""),
                      TEXT_MAX_BYTES, &sockets, NULL))
             service_facts_read_listeners(text_str(&sockets), protocol, facts);
+    }
+}
+
+// A port that waits for its program counts as if that listened.
+static void read_kept_ports(const char *data_dir, state_facts_t *facts) {
+    for (const char **name = kept_ports_read(facts->arena, data_dir); *name; name++) {
+        char *port = arena_strdup(facts->arena, *name);
+        strsep(&port, " ");
+        for (char *c = port; c && *c; c++) *c = (char)tolower((unsigned char)*c);
+        if (port) state_facts_add(facts, FACTS_GIVEN, GIVEN_LISTENER, port);
     }
 }
 
@@ -160,6 +172,7 @@ static void read_proxy(const proxy_args_t *proxy, const char *node_ip, state_fac
     read_services(true, facts);
     read_listeners("tcp", facts);
     read_listeners("udp", facts);
+    read_kept_ports(proxy->own_ports.data_dir, facts);
     read_labelled(BALANCER_ADDRESS_LABEL, BALANCER_FACT, facts);
     policy_facts_read(list_table("inet", POLICY_TABLE_NAME, FACTS_POLICIES, facts), facts);
     if (!proxy->no_routes) read_routes(node_ip, facts);

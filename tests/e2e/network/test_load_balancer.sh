@@ -32,6 +32,19 @@ who_service ssh 2222 "type: LoadBalancer"
 check "a port of a machine's own program gives an event" until_true 10 has_event ssh 'node w1 does not serve port 2222/TCP'
 check "other nodes serve the port" until_true 10 who_says lan "$W2:2222" '[ab] .*'
 check "the program keeps it" until_true 10 who_says lan "$W1:2222" machine
+ip netns exec "$LAB-w1" busybox httpd -f -p 2223 -h "$WORK" & pausing=$!; JOBS+=($!)
+await 10 who_says lan "$W1:2223" machine
+who_service paused 2223 "type: LoadBalancer"
+await 30 grep -q 2223 "$WORK/w1/data/balancer-ports-taken"
+kill "$pausing"
+check "the proxy is killed" ctl chaos kill proxy/w1
+who_service witness 2224 "type: LoadBalancer"
+await 15 who_says lan "$W1:2224" '[ab] .*'
+check "a program that pauses keeps its port" who_refuses lan "$W1:2223"
+check_agreement
+check "an administrator ends the wait" troupe w1 accept ports --data "$WORK/w1/data" --run-dir "$WORK/w1/run"
+check "and the Service has the port" until_true 20 who_says lan "$W1:2223" '[ab] .*'
+ctl delete service paused witness > /dev/null
 
 OUTER=198.51.100.12
 on w1 ip address add $OUTER/24 dev eth0; from_lan ip address add 198.51.100.1/24 dev br0
