@@ -2,6 +2,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "cli/client/client_page.h"
 #include "cli/troupe/compare/name_facts.h"
+#include "cli/troupe/compare/wanted_world_read.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/version.h"
 #include "runtime/problems/problem_table.h"
@@ -24,40 +25,6 @@ typedef struct {
 } compared_node_t;
 
 // ---- reading ------------------------------------------------------------------------------------
-static err_t read_world(client_t *client, arena_t *arena, wanted_world_t *world, why_t *why) {
-    const struct {
-        const kind_t *kind;
-        const char *namespace_name;
-        admin_list_t *list;
-    } lists[] = {{&node_kind, NULL, &world->nodes},
-                 {&namespace_kind, NULL, &world->namespaces},
-                 {&pod_kind, "", &world->pods},
-                 {&service_kind, "", &world->services},
-                 {&endpointslice_kind, "", &world->slices},
-                 {&networkpolicy_kind, "", &world->policies},
-                 {&ingress_kind, "", &world->ingresses},
-                 {&ingressclass_kind, NULL, &world->classes},
-                 {&configmap_kind, "kube-system", &world->system_maps}};
-    for (size_t i = 0; i < LENGTH_OF(lists); i++) {
-        err_t err = admin_list(client, arena, lists[i].kind, lists[i].namespace_name, "",
-                               lists[i].list, why);
-        if (err) return why_wrap(why, err, "list the objects of kind %s", lists[i].kind->name);
-    }
-    const Core__ConfigMap *published = wanted_world_system_map(world, GATEWAY_API_MAP);
-    for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
-        const kind_t kind =
-            gateway_api_kind(k, gateway_api_published(published, GATEWAY_API_VERSION,
-                                                      gateway_api_names[k].plural));
-        err_t err = kind.version
-                        ? admin_list(client, arena, &kind, "", "", &world->gateway_api[k], why)
-                        : ERR_OK;
-        if (err) return why_wrap(why, err, "list the objects of kind %s", kind.name);
-    }
-    world->wall_ms = clock_wall_ms();
-    wanted_world_index(world);
-    return ERR_OK;
-}
-
 // Returns the HTTP status; 0: the node was not reached. `why` is set unless it is 200.
 static int read_facts(client_t *client, const char *node, const char *names, state_facts_t *real,
                       why_t *why) {
@@ -172,7 +139,7 @@ static err_t compare_once(client_t *client, compared_node_t *nodes, size_t len, 
                           size_t *ret_open, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     wanted_world_t world = {0};
-    err_t err = read_world(client, &arena, &world, why);
+    err_t err = wanted_world_read(client, &arena, &world, why);
     *ret_open = 0;
     for (size_t i = 0; i < len && !err; i++) {
         if (is_first || nodes[i].left.len) compare_node(client, &world, &nodes[i]);

@@ -1,8 +1,11 @@
 #include "cli/troupe/upgrade/changed_defaults.h"
 #include "actors/gateway/auth/oidc_config.h"
 #include "actors/gateway/gateway_actor.h"
+#include "cli/client/client_scheme.h"
+#include "cli/troupe/compare/wanted_world_read.h"
 #include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
+#include "cli/troupe/upgrade/upgrade_network.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
 
@@ -23,9 +26,45 @@ static void find_logins(arena_t *arena, const topology_t *t, text_t *findings) {
                       config.issuers[i].url);
 }
 
+// ---- the cluster --------------------------------------------------------------------------------
+// The controllers of 0.4.0 do not publish these kinds.
+static err_t read_access_policies(client_t *client, arena_t *arena, wanted_world_t *world,
+                                  why_t *why) {
+    const scheme_t *scheme = nullptr;
+    err_t err = client_scheme(client, arena, &scheme, why);
+    for (gateway_api_kind_t k = GATEWAY_API_FIRST_FOREIGN; !err && k < GATEWAY_API_KINDS; k++) {
+        const gateway_api_names_t names = gateway_api_names[k];
+        const kind_t *served = scheme_by_plural(scheme, names.group, "", names.plural);
+        if (!served) continue;
+        const kind_t kind = gateway_api_kind(k, served->version);
+        err = admin_list(client, arena, &kind, "", "", &world->gateway_api[k], why);
+    }
+    scheme_unref(&scheme);
+    return err;
+}
+
+static err_t find_sites(client_t *client, arena_t *arena, text_t *findings, why_t *why) {
+    CLEANUP(wanted_world_done) wanted_world_t world = {};
+    err_t err = read_access_policies(client, arena, &world, why);
+    if (!err) err = wanted_world_read(client, arena, &world, why);
+    if (!err) text_add(findings, upgrade_network_changes(arena, &world));
+    return err;
+}
+
+static void find_in_cluster(arena_t *arena, const topology_t *t, text_t *findings) {
+    constexpr int CONNECT_WAIT_MS = 3000;
+    client_t *client = nullptr;
+    why_t why;
+    err_t err = admin_connect(&t->vars, CONNECT_WAIT_MS, &client, &why);
+    if (!err) err = find_sites(client, arena, findings, &why);
+    client_destroy(&client);
+    if (err) text_addf(findings, "the cluster's objects cannot be checked: %s\n", why.text);
+}
+
 void changed_defaults_find(arena_t *arena, const topology_t *t, text_t *findings) {
     if (!fs_is_missing(arena_printf(arena, "%s/" LAST_START_DEFAULTS_FILE, t->vars.data)) ||
         !fs_is_missing(arena_printf(arena, "%s/" CHANGED_DEFAULTS_ACCEPTED, t->vars.config)))
         return;
     find_logins(arena, t, findings);
+    if (role_is_in(t, "apiserver")) find_in_cluster(arena, t, findings);
 }
