@@ -3,7 +3,6 @@
 #include "actors/gateway/gateway_actor.h"
 #include "cli/client/client_scheme.h"
 #include "cli/troupe/compare/wanted_world_read.h"
-#include "cli/troupe/topology/last_start.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/upgrade/upgrade_network.h"
 #include "runtime/base/fs.h"
@@ -51,20 +50,30 @@ static err_t find_sites(client_t *client, arena_t *arena, text_t *findings, why_
     return err;
 }
 
-static void find_in_cluster(arena_t *arena, const topology_t *t, text_t *findings) {
+static err_t ask_if_older(client_t *client, arena_t *arena, bool *ret_is_older, why_t *why) {
+    const Api__VersionRequest request = API__VERSION_REQUEST__INIT;
+    void *reply = nullptr;
+    const err_t err =
+        admin_ask(client, arena, &request.base, &api__version_reply__descriptor, &reply, why);
+    *ret_is_older = !err && strverscmp(((const Api__VersionReply *)reply)->version, "0.5") < 0;
+    return err;
+}
+
+static void find_on_master(arena_t *arena, const topology_t *t, text_t *findings) {
     constexpr int CONNECT_WAIT_MS = 3000;
     client_t *client = nullptr;
+    bool is_older = false;
     why_t why;
     err_t err = admin_connect(&t->vars, CONNECT_WAIT_MS, &client, &why);
-    if (!err) err = find_sites(client, arena, findings, &why);
+    if (!err) err = ask_if_older(client, arena, &is_older, &why);
+    if (is_older) find_logins(arena, t, findings);
+    if (is_older) err = find_sites(client, arena, findings, &why);
     client_destroy(&client);
     if (err) text_addf(findings, "the cluster's objects cannot be checked: %s\n", why.text);
 }
 
 void changed_defaults_find(arena_t *arena, const topology_t *t, text_t *findings) {
-    if (!fs_is_missing(arena_printf(arena, "%s/" LAST_START_DEFAULTS_FILE, t->vars.data)) ||
-        !fs_is_missing(arena_printf(arena, "%s/" CHANGED_DEFAULTS_ACCEPTED, t->vars.config)))
+    if (!fs_is_missing(arena_printf(arena, "%s/" CHANGED_DEFAULTS_ACCEPTED, t->vars.config)))
         return;
-    find_logins(arena, t, findings);
-    if (role_is_in(t, "apiserver")) find_in_cluster(arena, t, findings);
+    if (role_is_in(t, "apiserver")) find_on_master(arena, t, findings);
 }

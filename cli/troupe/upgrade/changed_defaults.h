@@ -7,5 +7,5 @@
 #define CHANGED_DEFAULTS_ACCEPTED "accept-0.5"
 
 // Adds a line for each site, address, login, webhook or start that would fail, and for what cannot
-// be read. Adds none if the machine has run this release, or the user has accepted the changes.
+// be read. Adds none for a cluster that runs this release, or if the user has accepted them.
 void changed_defaults_find(arena_t *arena, const topology_t *topology, text_t *findings);
