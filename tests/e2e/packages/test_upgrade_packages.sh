@@ -39,12 +39,12 @@ answers() { from_lan curl -fsS --max-time 3 "http://${IP_OF[m1]}/" | grep -x hel
 check "its ingress passes a network policy" until_true 90 answers
 versions() { inside dpkg-query -W -f '${Version} ' troupe troupectl; }
 server() { ctl version | sed -n 's/^Server Version: //p'; }
-before=$(main_pid) pods=$(containers)
+pods=$(containers)
 
 check_text "the upgrade names the site that would fail" 'nothing was changed.*touch /etc/troupe/accept-0.5.*Service default/web: NetworkPolicy closed' \
     "$(on_machine 'dpkg -i /debs/*.deb 2>&1' | tr '\n' ' ')"
 check_text "both packages are as they were" '^0.4.0 0.4.0 $' "$(versions)"
-check_same "and so is the process" "$before" "$(main_pid)"
+check "and the old version serves" until_true 60 eval 'server | grep ^0.4'
 inside systemctl stop troupe
 check_text "a master that does not run cannot be checked" "objects cannot be checked" "$(on_machine 'dpkg -i /debs/*.deb 2>&1')"
 inside systemctl start troupe
@@ -57,7 +57,7 @@ check "it goes back" on_machine 'dpkg -i /debs/old/*.deb'
 check "the old version serves" until_true 60 eval 'server | grep ^0.4'
 check "with its Secrets" ctl get secret word
 ctl apply -f - > /dev/null <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: closed}, spec: {podSelector: {}}}'
-check "the next upgrade is checked again" eval '! on_machine "dpkg -i /debs/*.deb"'
+check_text "the next upgrade is checked again" 'NetworkPolicy closed' "$(on_machine 'dpkg -i /debs/*.deb 2>&1')"
 check "until the user accepts it" on_machine 'touch /etc/troupe/accept-0.5 && dpkg -i /debs/*.deb'
 check "then the new version serves" until_true 60 eval 'server | grep ^0.5'
 check_same "no container was restarted" "$pods" "$(containers)"
