@@ -31,6 +31,7 @@ typedef struct {
     map_t share_events;     // namespace -> size_t: the warnings about such Secrets
     imap_t closed;          // the Ingresses beyond their share
     map_t closed_hosts;     // those of the Ingresses that are set aside
+    map_t host_owners;      // host -> the only Ingress with rules for it, or the planner
     // The Ingress that is being read:
     bool is_closed;
     const Networking__Ingress *ingress;
@@ -339,6 +340,12 @@ static void add_rules(ingress_planner_t *p) {
         const char *host = or_empty(spec->rules[i]->host);
         const Networking__IngressRuleValue *value = spec->rules[i]->ingressrulevalue;
         if (!is_valid_host(p, host)) continue;
+        // One route is cheaper than thousands, if no other Ingress needs a part of the host.
+        if (p->is_closed && *host && map_get(&p->host_owners, host) == p->ingress) {
+            add_route(p, (ingress_route_t){.host = host, .path = "", .match = INGRESS_PREFIX},
+                      nullptr);
+            continue;
+        }
         add_default(p, host);
         if (p->annotations.protects_hosts) add_fence(p, host, "/", SIZE_MAX);
         for (size_t k = 0; value && value->http && k < value->http->n_paths; k++)
@@ -474,13 +481,17 @@ static void refuse_fenced_routes(ingress_planner_t *p) {
     }
 }
 
-// Notes the annotations that change how other Ingresses are read.
+// Notes the annotations and hosts that change how other Ingresses are read.
 static void survey(ingress_planner_t *p, const Networking__Ingress *ingress) {
     const ingress_annotations_t found = ingress_annotations_read(p->arena, ingress);
     p->plan.has_schemes |= found.entry == INGRESS_ENTRY_WEB;
-    if (!found.has_patterns) return;
-    for (size_t i = 0; i < ingress->spec->n_rules; i++)
-        map_put(&p->hosts_with_patterns, or_empty(ingress->spec->rules[i]->host), p);
+    for (size_t i = 0; i < ingress->spec->n_rules; i++) {
+        const char *host = or_empty(ingress->spec->rules[i]->host);
+        if (found.has_patterns) map_put(&p->hosts_with_patterns, host, p);
+        if (!imap_len(&p->closed)) continue;
+        const void *owner = map_get(&p->host_owners, host);
+        map_put(&p->host_owners, host, !owner || owner == ingress ? (void *)ingress : p);
+    }
 }
 
 static int age_order(const void *left, const void *right) {
@@ -508,6 +519,7 @@ ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {
     map_done(&p.hosts_with_patterns);
     imap_done(&p.closed);
     map_done(&p.closed_hosts);
+    map_done(&p.host_owners);
     map_done(&p.claims);
     map_done(&p.backends);
     map_done(&p.found);

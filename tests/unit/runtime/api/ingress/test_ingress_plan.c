@@ -416,6 +416,8 @@ static const char *plan_beside_large(arena_t *arena, int count, const char *newe
         text_add(&yaml, "]}}\n");
     }
     text_add(&yaml, "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: "
+                    "e, name: beside}, spec: {rules: [{host: h5}]}}\n");
+    text_add(&yaml, "---\n{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {namespace: "
                     "e, name: quiet, creationTimestamp: '2026-01-01T00:00:00Z'}, spec: {" ROOT_OF(
                         "quiet") "}}\n");
     return plan_of(arena, yaml.at);
@@ -430,16 +432,17 @@ Test(ingress_plan, the_namespace_beyond_its_share_loses_its_newest_ingresses)
 {
     arena_t arena = {0};
     const char *plan = plan_beside_large(&arena, 4, "", "web");
-    cr_expect(is_large_routed(plan, 2, "d_web_80") && is_large_routed(plan, 3, "refused"));
+    cr_expect(is_large_routed(plan, 2, "d_web_80") && strstr(plan, "prefix h3 refused\n"));
     cr_expect(
         has_suffix(plan, "prefix quiet e_web_80\nlarge3 ShareExceeded\nquiet InvalidBackend\n"));
     plan = plan_beside_large(&arena, 7, "", "web");
     cr_expect(is_large_routed(plan, 2, "d_web_80") && is_large_routed(plan, 5, "refused"));
-    cr_expect_null(strstr(plan, "exact h6/"), "the refusals have a limit, too");
+    cr_expect_null(strstr(plan, "prefix h5"), "on a shared host it closes only its own paths");
+    cr_expect_null(strstr(plan, " h6"), "the refusals have a limit, too");
     plan = plan_beside_large(&arena, 7, "nginx.ingress.kubernetes.io/auth-type: basic", "web");
-    cr_expect(is_large_routed(plan, 0, "refused") && strstr(plan, "prefix quiet e_web_80"),
+    cr_expect(strstr(plan, "prefix h0 refused\n") && strstr(plan, "prefix quiet e_web_80"),
               "without its protected paths, a namespace is closed");
-    cr_expect(is_large_routed(plan_beside_large(&arena, 7, "", "guarded"), 0, "refused"),
+    cr_expect(strstr(plan_beside_large(&arena, 7, "", "guarded"), "prefix h0 refused\n"),
               "a Service's annotation protects, too");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
