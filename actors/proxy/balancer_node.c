@@ -35,7 +35,7 @@ static bool is_port_taken(const own_ports_t *own, const char *node_ip,
     int fd = socket(address.ss_family, (is_udp ? SOCK_DGRAM : SOCK_STREAM) | SOCK_CLOEXEC, 0);
     int reuses = !is_udp; // connections in TIME_WAIT do not count
     setsockopt(fd, SOL_SOCKET, SO_REUSEADDR, &reuses, sizeof reuses);
-    return bind(fd, (const struct sockaddr *)&address, len) && errno == EADDRINUSE;
+    return fd >= 0 && bind(fd, (const struct sockaddr *)&address, len) && errno == EADDRINUSE;
 }
 
 static bool has_family(const Core__ServiceSpec *spec, ip_family_t family) {

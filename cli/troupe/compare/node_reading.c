@@ -32,7 +32,7 @@ static int connect_to(const void *address, socklen_t len) {
     const struct timeval wait = {.tv_sec = SOCKET_WAIT_S};
     CLEANUP(close_fdp)
     int fd = socket(((const struct sockaddr *)address)->sa_family, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &wait, sizeof wait) ||
+    if (fd < 0 || setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &wait, sizeof wait) ||
         setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &wait, sizeof wait) || connect(fd, address, len))
         return -1;
     return x_steal_fd(&fd);
