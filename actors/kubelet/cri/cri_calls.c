@@ -156,6 +156,14 @@ static bool is_sandbox_start(const cri_call_t *call) {
     return call->route->request == &cri__run_pod_sandbox_request__descriptor;
 }
 
+bool cri_calls_has_sandbox_start(const runtime_t *self, uint64_t last) {
+    uint64_t number;
+    void *call;
+    for (size_t at = 0; imap_next(&self->calls, &at, &number, &call);)
+        if (number <= last && is_sandbox_start(call)) return true;
+    return false;
+}
+
 static bool is_container_start(const cri_call_t *call) {
     return call->route->request == &cri__start_container_request__descriptor;
 }
@@ -278,6 +286,17 @@ static void record_leases(actor_t *me, const cri_route_t *route, bytes_t body) {
         cri_has_own_network(self) &&
         !msg_unpack(actor_arena(me), route->response, body, &reply, NULL))
         address_leases_add(&self->leases, ((const Cri__PodSandboxStatusResponse *)reply)->status);
+}
+
+static void update_leases(actor_t *me, const cri_call_t *call) {
+    runtime_t *self = actor_state(me);
+    void *stop;
+    if (is_sandbox_start(call)) cri_health_repair_leases(me);
+    if (call->route->request == &cri__stop_pod_sandbox_request__descriptor &&
+        cri_has_own_network(self) &&
+        !msg_unpack(actor_arena(me), call->route->request, blob_bytes(call->request), &stop, NULL))
+        address_leases_on_stop(&self->leases,
+                               ((const Cri__StopPodSandboxRequest *)stop)->pod_sandbox_id);
 }
 
 // Returns the pull's request with the node's next credential. It is empty if there is none, or if
@@ -475,7 +494,7 @@ static void send_call(cri_call_t *call) {
     int64_t deadline_ms = caller_deadline_ms(call->caller);
     int64_t timeout_ms = deadline_ms ? deadline_ms - actor_now_ms(me) : CALL_TIMEOUT_MS;
     mind_outputs(me, call->route, blob_bytes(call->request));
-    if (is_sandbox_start(call)) cri_health_repair_leases(me);
+    update_leases(me, call);
     bool is_pull = call->route->class == CALL_PULL;
     call->check = (image_check_t){.grpc = self->grpc, .on_checked = on_answer, .arg = call};
     bytes_t with_login = with_next_login(call);

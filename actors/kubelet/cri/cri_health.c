@@ -1,5 +1,6 @@
 // cri_health - polls the state of containerd, and has it repaired or replaced when it is not sound.
 #include "actors/kubelet/cri/cri_state.h"
+#include "actors/kubelet/runtime/cni_cache.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
@@ -52,10 +53,25 @@ bool cri_has_own_network(const runtime_t *self) {
     return is_empty(self->args->socket) && !self->machine.has_cni_plugin;
 }
 
+static address_places_t lease_places(const runtime_t *self) {
+    return (address_places_t){.run_dir = self->args->run_dir,
+                              .tasks = CONTAINERD_TASKS,
+                              .cni_cache = CNI_CACHE_DIR,
+                              .bridge = self->args->bridge};
+}
+
 void cri_health_repair_leases(actor_t *me) {
     runtime_t *self = actor_state(me);
-    if (cri_has_own_network(self))
-        address_leases_repair(&self->leases, self->args->run_dir, CONTAINERD_TASKS);
+    const address_places_t places = lease_places(self);
+    if (cri_has_own_network(self)) address_leases_repair(&self->leases, &places);
+}
+
+static void sweep_leases(runtime_t *self) {
+    if (!cri_has_own_network(self) || cri_calls_has_sandbox_start(self, self->swept_at_call))
+        return;
+    const address_places_t places = lease_places(self);
+    address_leases_sweep(&self->leases, &places);
+    self->swept_at_call = self->call_next;
 }
 
 static void repair_lost_files(actor_t *me) {
@@ -67,6 +83,7 @@ static void repair_lost_files(actor_t *me) {
         containerd_repair_find_lost_layers(&self->repair, me))
         return cri_daemon_restart(me, LOST_FILES);
     cri_health_repair_leases(me);
+    sweep_leases(self);
     if (!self->range || self->machine.has_cni_plugin) return;
     CLEANUP(free_charp) char *written = cni_range(self->args);
     why_t why;
@@ -102,7 +119,8 @@ static void on_status(void *arg, const grpc_result_t *result) {
     if (!ready || !self->layers.is_checking) // else cri_calls_on_layers_checked asks again
         cri_report_state(me, ready, network && !self->is_restarting, or_empty(message));
     self->status_delay_ms = backoff_next_ms(status_backoff, self->status_delay_ms);
-    actor_timer(me, TAG_STATUS, ready && network ? STATUS_LATER_MS : self->status_delay_ms);
+    const bool is_settled = ready && network && !map_len(&self->leases.unused);
+    actor_timer(me, TAG_STATUS, is_settled ? STATUS_LATER_MS : self->status_delay_ms);
 }
 
 void cri_health_ask_status(actor_t *me) {

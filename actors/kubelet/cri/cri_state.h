@@ -85,6 +85,7 @@ typedef struct {
     shim_sweep_t shims;
     shim_groups_t shim_groups;
     address_leases_t leases;
+    uint64_t swept_at_call; // `call_next` at the last sweep of the leases
     layer_sync_t layers;
     containerd_repair_t repair;
     int64_t started_ms; // when containerd was started or adopted
@@ -121,6 +122,8 @@ void cri_calls_on_timer(actor_t *me, uint64_t number);
 void cri_calls_on_layers_checked(actor_t *me, const char *error);
 void cri_calls_on_searched(void *me, const grpc_result_t *result); // see unloaded.h
 void cri_calls_begin_next(actor_t *me, call_class_t class);
+// Returns whether a sandbox is being started by a call with a number up to `last`.
+bool cri_calls_has_sandbox_start(const runtime_t *self, uint64_t last);
 
 void cri_events_subscribe(actor_t *me);
 void cri_events_done(actor_t *me);

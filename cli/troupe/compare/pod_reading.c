@@ -1,5 +1,6 @@
 #include "cli/troupe/compare/pod_reading.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plugins/address_leases.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/compare/mount_table.h"
@@ -26,6 +27,7 @@ typedef struct {
     const kubelet_args_t *kubelet;
     runtime_client_t client;
     map_t host_mounts; // those that the runtime sees; empty until a container was found
+    map_t sandboxes;   // address -> the id of the ready sandbox that has it
 } pod_reader_t;
 
 // Returns the process that a verbose status names; 0: it has ended.
@@ -72,13 +74,16 @@ static netlink_device_t device_named(const char *name) {
     return device;
 }
 
+static bool has_own_network(const pod_reader_t *r) {
+    return is_empty(r->kubelet->socket) && !cni_plugin_is_chosen(r->kubelet->data_dir);
+}
+
 static void read_cable(pod_reader_t *r, const netlink_device_t *inner, const char *key) {
     const netlink_device_t bridge = device_named(r->kubelet->bridge);
     char name[IF_NAMESIZE];
     const netlink_device_t outer = device_named(or_empty(if_indextoname(inner->peer, name)));
-    bool needs_bridge = is_empty(r->kubelet->socket) && !cni_plugin_is_chosen(r->kubelet->data_dir);
     bool is_attached = inner->is_up && outer.is_up && bridge.is_up && outer.bridge == bridge.index;
-    if ((bridge.index || needs_bridge) && !is_attached)
+    if ((bridge.index || has_own_network(r)) && !is_attached)
         state_facts_add(r->facts, FACTS_ADDRESSES, pod_facts_device_key(r->arena, key),
                         "it is down, or not on the node's bridge");
 }
@@ -108,6 +113,35 @@ static void add_reported_addresses(pod_reader_t *r, const Cri__PodSandboxNetwork
         state_facts_add(r->facts, FACTS_ADDRESSES, key, network->additional_ips[i]->ip);
 }
 
+static void record_sandbox(pod_reader_t *r, const Cri__PodSandboxStatus *status) {
+    const Cri__PodSandboxNetworkStatus *network = status->network;
+    if (!network || is_empty(network->ip)) return;
+    map_put(&r->sandboxes, network->ip, (void *)status->id);
+    for (size_t i = 0; i < network->n_additional_ips; i++)
+        map_put(&r->sandboxes, network->additional_ips[i]->ip, (void *)status->id);
+}
+
+// Only a lease that differs from its sandbox is a fact.
+static void read_leases(pod_reader_t *r) {
+    address_lease_files_t files;
+    why_t why;
+    if (address_leases_read(r->arena, r->kubelet->run_dir, &files, &why))
+        return state_facts_add_unread(r->facts, FACTS_ADDRESSES, why.text);
+    for (size_t i = 0; i < files.len; i++) {
+        const address_lease_file_t *file = &files.at[i];
+        const char *holder = map_remove(&r->sandboxes, file->address);
+        if (!holder || !streq(holder, file->sandbox))
+            state_facts_add(r->facts, FACTS_ADDRESSES,
+                            arena_printf(r->arena, "lease of %s", file->address),
+                            arena_printf(r->arena, "sandbox %.13s does not run with this address",
+                                         file->sandbox));
+    }
+    const char *address;
+    for (size_t at = 0; map_next(&r->sandboxes, &at, &address, nullptr);)
+        state_facts_add(r->facts, FACTS_ADDRESSES, arena_printf(r->arena, "lease of %s", address),
+                        "it is missing, so a second pod may get the address");
+}
+
 static err_t read_sandbox(pod_reader_t *r, const Cri__PodSandbox *sandbox, why_t *why) {
     const Cri__PodSandboxMetadata *meta = sandbox->metadata;
     const Cri__PodSandboxStatusRequest request = {.base.descriptor =
@@ -124,6 +158,7 @@ static err_t read_sandbox(pod_reader_t *r, const Cri__PodSandbox *sandbox, why_t
         pod_facts_key(r->arena, arena_printf(r->arena, "%s/%s", meta->namespace_, meta->name),
                       NULL);
     state_facts_add(r->facts, FACTS_CONTAINERS, key, pod_facts_sandbox(r->arena, meta->uid));
+    record_sandbox(r, reply->status);
     if (!is_empty(sandbox->runtime_handler)) {
         add_reported_addresses(r, reply->status->network, key);
         return ERR_OK;
@@ -258,6 +293,7 @@ static err_t read_runtime(pod_reader_t *r, why_t *why) {
                             &cri__list_pod_sandbox_response__descriptor, (void **)&sandboxes, why);
     for (size_t i = 0; !err && i < sandboxes->n_items; i++)
         err = read_sandbox(r, sandboxes->items[i], why);
+    if (!err && has_own_network(r)) read_leases(r);
     if (!err) err = runtime_client_containers(&r->client, &containers, why);
     for (size_t i = 0; !err && i < containers->n_containers; i++)
         err = read_container(r, containers->containers[i], why);
@@ -277,4 +313,5 @@ void pod_reading_add(const kubelet_args_t *kubelet, state_facts_t *facts) {
     read_pod_folders(&r, kubelet->data_dir);
     read_pod_folders(&r, kubelet->root_dir);
     map_done(&r.host_mounts);
+    map_done(&r.sandboxes);
 }

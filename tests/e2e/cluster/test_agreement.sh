@@ -91,6 +91,15 @@ said=$(compare)
 finds "a DNS server that does not answer" 'names: cannot be read: the DNS server at 10.96.0.10 does not answer'
 ctl chaos clear > /dev/null
 
+leases=$WORK/w1/run/ipam/troupe
+pause runtime/w1
+mv "$leases/$shop" "$leases/10.244.1.250"
+said=$(compare)
+finds "an address that is reserved for no pod" 'addresses: lease of 10.244.1.250: unexpected: sandbox [0-9a-f]+ does not run'
+finds "an address that is not reserved" "addresses: lease of $shop: unexpected: it is missing"
+mv "$leases/10.244.1.250" "$leases/$shop"
+ctl chaos clear > /dev/null
+
 # ---- pods -----------------------------------------------------------------------------------------------------------
 process=$(pod_process 7001)
 on w1 nsenter -t "$process" -n ip addr flush dev eth0

@@ -64,6 +64,9 @@ ctl run new --image=busybox --command -- sleep 3600 > /dev/null
 await 60 ctl wait --for=condition=Ready pod/new
 check_text "the addresses of running pods stay reserved" "^$(addresses | xargs)\$" "$(find "$WORK/w1/run/ipam" -name '[0-9]*' -printf '%f\n' | sort | xargs)"
 ctl delete pod new --now > /dev/null
+leaked=$WORK/w1/run/ipam/troupe/$(addresses | head -n 1 | sed 's/[0-9]*$/250/')
+printf '%064d\r\neth0' 1 > "$leaked"
+check "a record without a sandbox is deleted" until_true 60 test ! -e "$leaked"
 
 # ---- the data folder goes away while Troupe runs
 if has_switch power; then # it is a mount, which cannot be renamed; its empty mount point stays
