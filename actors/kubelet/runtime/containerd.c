@@ -49,7 +49,11 @@ bool containerd_root_is_shared(void) {
     return shared;
 }
 
+// The kernel counts only a capability in the first user namespace, which maps all 2^32 - 1 ids.
 static bool lacks_sys_resource(void) {
+    char map[64];
+    if (fs_read_start("/proc/self/uid_map", map, sizeof map) && !strstr(map, " 4294967295\n"))
+        return true;
     FILE *file = fopen("/proc/self/status", "re");
     char line[LINE_MAX_BYTES];
     unsigned long long effective = 0;
@@ -138,6 +142,7 @@ void containerd_config(const kubelet_args_t *a, const containerd_probe_t *p, tex
               "# Made by Troupe at each start; changes are lost.\nversion = 2\nroot = "
               "\"%s/containerd\"\nstate = \"%s/containerd\"\n",
               a->data_dir, a->run_dir);
+    text_add(out, "imports = []\n"); // by default, containerd 2 loads the host's conf.d over this
     text_add(
         out,
         "disabled_plugins = [\"io.containerd.snapshotter.v1.btrfs\", "
