@@ -5,7 +5,7 @@
 #   tests/vm/test_machine.sh [RELEASE [ARCH]]       default: trixie amd64
 . "$(dirname "$0")/../e2e/lab.sh"
 . "$(dirname "$0")/vm.sh"
-vm_new "${1:-trixie}" "${2:-amd64}" systemd-resolved ufw apparmor openssl
+vm_new "${1:-trixie}" "${2:-amd64}" systemd-resolved ufw apparmor crun openssl
 ip netns exec "$LAB-lan" python3 "$here/tests/e2e/dns_server.py" "$NET.1" > "$WORK/dns.log" 2>&1 & JOBS+=($!)
 vm_boot
 vm_install
@@ -77,7 +77,14 @@ check "the profile is loaded" vm "apparmor_parser <<< 'profile no-tmp flags=(att
 check "the container runs, and cannot write what the profile denies" vm_until "troupectl logs strict | xargs | grep '^no-tmp (enforce) .*Permission denied'"
 confined free '{type: Unconfined}'
 check "a container can do without a profile" vm_until "troupectl logs free | grep -x unconfined"
-ctl delete pod strict free > /dev/null
+check "the distribution's profile for crun is loaded" vm "grep -x 'crun (unconfined)' /sys/kernel/security/apparmor/profiles || [ $VM_RELEASE = bookworm ]"
+check "the node runs crun" vm "grep 'container runtime: crun' /var/lib/troupe/troupe.log"
+vm "troupectl create -f - <<< '{apiVersion: v1, kind: Pod, metadata: {name: signals}, spec: {terminationGracePeriodSeconds: 0,
+    containers: [{name: c, image: busybox, securityContext: {allowPrivilegeEscalation: false},
+        command: [sh, -c, \"sleep 999 & kill \$! && echo sent; cat /proc/1/attr/current; exec sleep 999\"]}]}}'" > /dev/null
+check "a container that may gain no privileges signals its processes" vm_until "troupectl logs signals | xargs | grep -Fx 'sent cri-containerd.apparmor.d (enforce)'"
+check "so does a command in it" ctl exec signals -- kill -CONT 1
+ctl delete pod strict free signals > /dev/null
 
 # ---- names --------------------------------------------------------------------------------------------------------
 check_text "dnsPolicy Default gives the real name server" "^nameserver $NET\.1\$" "$(ctl exec own-resolver -- cat /etc/resolv.conf)"

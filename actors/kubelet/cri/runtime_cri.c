@@ -2,6 +2,7 @@
 // cri_state.h names the files that handle them.
 #include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/runtime/cni_plugin.h"
+#include "actors/kubelet/runtime/crun_launcher.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
@@ -230,6 +231,10 @@ static err_t start_own(actor_t *me, why_t *why) {
     containerd_probe(&self->machine);
     self->machine.has_cni_plugin = cni_plugin_is_chosen(a->data_dir);
     if (self->machine.has_cni_plugin) cni_plugin_link_programs(a);
+    if (crun_launcher_update(a->data_dir, why)) {
+        log_warn(actor_address(me), "%s; runc is preferred to crun", why->text);
+        self->machine.crun_fits = false;
+    }
     const containerd_probe_t *m = &self->machine;
     log_info(actor_address(me), "container runtime: %s, with cgroup %s%s",
              containerd_oci_runtime(a, m), m->cgroup_v2 ? "v2" : "v1",

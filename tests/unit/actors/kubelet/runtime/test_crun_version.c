@@ -1,5 +1,6 @@
 // Which OCI runtime a node chooses.
 #include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/runtime/crun_launcher.h"
 #include "actors/kubelet/runtime/crun_version.h"
 #include "support/leaks.h"
 
@@ -42,4 +43,13 @@ Test(crun_version, a_crun_that_does_not_fit_is_used_only_if_it_is_named_or_alone
     cr_expect_str_eq(containerd_oci_runtime(&named, &machine), "crun");
     machine.has_runc = false;
     cr_expect_str_eq(containerd_oci_runtime(&automatic, &machine), "crun");
+}
+
+Test(crun_version, only_an_empty_apparmor_profile_needs_the_launcher)
+{
+    cr_expect(crun_launcher_is_needed("crun (unconfined)\n"));
+    cr_expect(crun_launcher_is_needed("runc (unconfined)\ncrun (unconfined)\nman (enforce)\n"));
+    cr_expect_not(crun_launcher_is_needed("runc (unconfined)\ncrun (enforce)\n"));
+    cr_expect_not(crun_launcher_is_needed("my-crun (unconfined)\n"));
+    cr_expect_not(crun_launcher_is_needed(""));
 }
