@@ -124,8 +124,11 @@ static void translate_request(gateway_request_t *r, void *wall_ms) {
     if (r->refusal) return;
     const kind_t *k = r->translated.kind;
     if (r->translated.answer == ANSWER_WATCH && r->form.media.type == MEDIA_YAML) {
-        warnings_add(&r->translated.warnings, TOLERATED "a watch in YAML, which is sent as JSON");
-        r->form.media.type = MEDIA_JSON;
+        r->refusal = status_new(&r->arena, 406, "NotAcceptable",
+                                "only the following media types are accepted: "
+                                "application/json;stream=watch, "
+                                "application/vnd.kubernetes.protobuf;stream=watch");
+        return;
     }
     bool is_review = k->strategy & STRATEGY_ANSWERED;
     if ((is_review && r->form.media.shape != SHAPE_OBJECT) ||

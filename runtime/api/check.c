@@ -1,4 +1,5 @@
 #include "runtime/api/check.h"
+#include "runtime/api/strict.h"
 #include "runtime/api/tree/node_numbers.h"
 #include "runtime/base/budget.h"
 #include "runtime/base/text.h"
@@ -431,17 +432,20 @@ ip_family_t cidr_family(const char *text) {
 void check_ambiguous(field_errors_t *e, const path_t *path, const char *text) {
     static const uint8_t mapped[12] = {[10] = 0xff, [11] = 0xff};
     cidr_t range;
-    if (!e->tolerated) return;
     const bool is_range = cidr_parse_sloppy(text, &range);
     const ip_t ip = is_range ? range.ip : ip_parse_sloppy(text);
     const char *bits = is_range ? strchr(text, '/') + 1 : "";
     if (!ip.family) return;
     if (!(is_range ? cidr_parse_family(text) : ip_parse(text).family) || (*bits == '0' && bits[1]))
-        tell_invalid(e->tolerated, path, text, "must not have leading 0s");
+        tell_invalid(strict(e), path, text,
+                     is_range ? "must not have leading 0s in IP or prefix length"
+                              : "must not have leading 0s");
     else if (ip.family == IP_V6 && memcmp(ip.at, mapped, sizeof mapped) == 0)
-        tell_invalid(e->tolerated, path, text, "must not be an IPv4-mapped IPv6 address");
+        tell_invalid(strict(e), path, text,
+                     is_range ? "must not have an IPv4-mapped IPv6 address"
+                              : "must not be an IPv4-mapped IPv6 address");
     else if (is_range && ip_compare(ip, cidr_masked(range).ip))
-        tell_invalid(e->tolerated, path, text, "must not have bits set beyond the prefix length");
+        tell_invalid(strict(e), path, text, "must not have bits set beyond the prefix length");
 }
 
 void check_ip(field_errors_t *e, const path_t *path, const char *text) {

@@ -105,7 +105,7 @@ void tell_repeats(field_errors_t *e, const path_t *path, const names_t *names);
 
 ip_family_t cidr_family(const char *text); // IP_NONE: not a CIDR
 void check_ip(field_errors_t *e, const path_t *path, const char *text);
-// Notes in e->tolerated if programs would read a valid address or range in different ways.
+// A strict check: programs must not read a valid address or range in different ways.
 void check_ambiguous(field_errors_t *e, const path_t *path, const char *text);
 // An address that traffic may be sent to: not unspecified, loopback or link-local.
 void check_endpoint_ip(field_errors_t *e, const path_t *path, const char *text);

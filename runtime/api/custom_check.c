@@ -2,6 +2,7 @@
 #include "runtime/api/check.h"
 #include "runtime/api/custom_scale.h"
 #include "runtime/api/schema/openapi_schema.h"
+#include "runtime/api/strict.h"
 #include "runtime/api/tree/node_numbers.h"
 #include "runtime/api/tree/node_outline.h"
 
@@ -24,10 +25,11 @@ bool custom_has_status_default(const kind_t *k) {
     return custom_schema(k) && openapi_has_default(custom_schema(k), "status");
 }
 
-void custom_warn_of_nulls(const kind_t *k, const node_t *manifest, warnings_t *warnings) {
-    field_errors_t found = {.arena = warnings->arena};
-    if (custom_schema(k)) openapi_find_nulls(custom_schema(k), manifest, &found);
-    warnings_tolerate(warnings, &found);
+void custom_check_nulls(const kind_t *k, const node_t *manifest, field_errors_t *errors) {
+    if (!custom_schema(k)) return;
+    openapi_find_nulls(custom_schema(k), manifest, errors);
+    if (errors->len) // adds that the rules were not checked
+        openapi_validate_rules(custom_schema(k), manifest, nullptr, false, errors, nullptr);
 }
 
 // Parses the fields that are still text. Equal ones are shared, and so are compared in one step.
@@ -63,6 +65,14 @@ static void check_numbers(field_errors_t *errors, const node_t *now, const node_
     if (!was || check_json_numbers(&unreported, ROOT, was)) check_json_numbers(errors, ROOT, now);
 }
 
+static void check_strictly(const openapi_t *schema, const node_t *now, const node_t *was,
+                           field_errors_t *errors) {
+    field_errors_t found = {.arena = errors->arena}, stored = {.arena = errors->arena};
+    openapi_check_strictly(schema, now, was, &found);
+    if (found.len && was) openapi_check_strictly(schema, was, nullptr, &stored);
+    strict_add_new(errors, &found, &stored);
+}
+
 void custom_validate(const kind_t *k, const custom_write_t *write, field_errors_t *errors,
                      warnings_t *warnings) {
     const openapi_t *schema = custom_schema(k);
@@ -74,11 +84,13 @@ void custom_validate(const kind_t *k, const custom_write_t *write, field_errors_
     add_identity(arena, k, write->obj, now);
     if (was) add_identity(arena, k, write->old, was);
     check_numbers(errors, now, was);
-    bool has_right_types = openapi_validate_values(schema, now, was, errors);
+    const size_t first = errors->len;
+    openapi_validate_values(schema, now, was, errors);
+    if (!write->skips_strict_checks) check_strictly(schema, now, was, errors);
+    const bool has_right_types = openapi_allows_rules(errors, first);
     if (k->scale) custom_scale_validate(k->scale, now, was, errors);
     field_errors_t tolerated = {.arena = arena};
     openapi_validate_rules(schema, now, was, has_right_types, errors, &tolerated);
-    openapi_warn(schema, now, was, &tolerated);
     for (size_t i = 0; i < tolerated.len; i++)
         warnings_add(warnings, "%s", field_error_text(arena, &tolerated.at[i]));
 }

@@ -145,7 +145,7 @@ void field_too_long(field_errors_t *e, const char *path, int max) {
 
 void field_too_many(field_errors_t *e, const char *path, int actual, int max) {
     add_error(e, FIELD_TOO_MANY, path, arena_printf(e->arena, "%d", actual),
-              arena_printf(e->arena, "must have at most %d items", max));
+              arena_printf(e->arena, "must have at most %d item%s", max, max == 1 ? "" : "s"));
 }
 
 void field_not_found(field_errors_t *e, const char *path, const char *value) {
@@ -173,11 +173,6 @@ void warnings_add(warnings_t *w, const char *fmt, ...) {
     va_end(args);
     const char *text = mended(w->arena, text_str(&out));
     if (!str_list_has(w->at, w->len, text)) w->at[w->len++] = text;
-}
-
-void warnings_tolerate(warnings_t *w, const field_errors_t *errors) {
-    for (size_t i = 0; i < errors->len; i++)
-        warnings_add(w, TOLERATED "%s", field_error_text(w->arena, &errors->at[i]));
 }
 
 // ---- Status -------------------------------------------------------------------------------------

@@ -29,7 +29,6 @@ typedef struct field_errors {
     size_t len, cap;
     size_t dropped;              // past FIELD_ERRORS_MAX
     struct field_errors *strict; // takes the errors of strict checks (strict.h); NULL: this list
-    struct field_errors *tolerated; // takes what only Kubernetes refuses; NULL: it is not checked
 } field_errors_t;
 enum { FIELD_ERRORS_MAX = 256 }; // further ones are counted, not kept
 
@@ -66,9 +65,6 @@ typedef struct {
 } warnings_t;
 enum { WARNINGS_MAX = 32 }; // further ones are dropped
 void warnings_add(warnings_t *w, const char *fmt, ...) PRINTF_LIKE(2, 3); // each text only once
-// Earlier releases accepted some requests that Kubernetes refuses. They pass with such a warning.
-#define TOLERATED "Kubernetes refuses this: "
-void warnings_tolerate(warnings_t *w, const field_errors_t *errors);
 // Begins a text KEY=VALUE among the API server's warnings that is meant for the audit log.
 #define AUDIT_MARK "\a"
 

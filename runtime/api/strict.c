@@ -6,7 +6,8 @@ static const char *skip_index(const char *path) {
     return digits && path[digits + 1] == ']' ? path + digits + 2 : path;
 }
 
-static bool is_same_field(const char *a, const char *b) {
+// The message about a custom object has the path, too.
+static bool differs_only_in_indexes(const char *a, const char *b) {
     for (;; a++, b++) {
         a = skip_index(a);
         b = skip_index(b);
@@ -18,8 +19,9 @@ static bool is_same_field(const char *a, const char *b) {
 static size_t find_unused(const field_errors_t *stored, const bool *is_used,
                           const field_error_t *one) {
     size_t i = 0;
-    while (i < stored->len && (is_used[i] || !streq(stored->at[i].message, one->message) ||
-                               !is_same_field(stored->at[i].path, one->path)))
+    while (i < stored->len &&
+           (is_used[i] || !differs_only_in_indexes(stored->at[i].message, one->message) ||
+            !differs_only_in_indexes(stored->at[i].path, one->path)))
         i++;
     return i;
 }

@@ -3,8 +3,8 @@
 //     check_enum(strict(e), PATH(path, "seLinuxChangePolicy"), policy, policies);
 //
 // The API server collects their errors in a second list. An update may keep the errors that the
-// stored object has. Troupe's own actors are exempt, so a stored Deployment still gets its pods.
-// So no code may rely on an object having passed a strict check.
+// stored object has. Troupe's own actors and restores are exempt, so a stored Deployment still gets
+// its pods. So no code may rely on an object having passed a strict check.
 #pragma once
 #include "runtime/api/errors.h"
 

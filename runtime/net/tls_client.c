@@ -16,6 +16,7 @@ struct tls_client {
     text_t *out;
     why_t refusal;     // of the server's chain; empty: none
     unsigned problems; // that the check of that chain has found
+    const char *flaw;  // of a certificate with a trusted chain; nullptr: none
 };
 
 // With these key exchanges the server would choose the size of the numbers.
@@ -74,13 +75,40 @@ static bool is_start_of_chain_trusted(const tls_client_t *c) {
     return false;
 }
 
+// Returns why Go refuses a certificate that GnuTLS accepts, in Go's words; nullptr: it does not.
+static const char *flaw_of(gnutls_x509_crt_t cert) {
+    char text[256];
+    int type = 0;
+    if (!gnutls_x509_crt_check_key_purpose(cert, GNUTLS_KP_TLS_WWW_SERVER, 0))
+        return "certificate specifies an incompatible key usage";
+    for (unsigned i = 0; type >= 0 || type == GNUTLS_E_SHORT_MEMORY_BUFFER; i++) {
+        size_t size = sizeof text;
+        type = gnutls_x509_crt_get_subject_alt_name(cert, i, text, &size, NULL);
+        if (type == GNUTLS_SAN_DNSNAME || type == GNUTLS_SAN_IPADDRESS) return nullptr;
+    }
+    return "certificate relies on legacy Common Name field, use SANs instead";
+}
+
+static const char *find_flaw(gnutls_session_t session) {
+    static const char malformed[] = "malformed certificate";
+    unsigned count = 0;
+    const gnutls_datum_t *sent = gnutls_certificate_get_peers(session, &count);
+    gnutls_x509_crt_t cert;
+    if (!sent || !count || gnutls_x509_crt_init(&cert) < 0) return malformed;
+    const char *flaw =
+        gnutls_x509_crt_import(cert, sent, GNUTLS_X509_FMT_DER) ? malformed : flaw_of(cert);
+    gnutls_x509_crt_deinit(cert);
+    return flaw;
+}
+
 static int verify_server(gnutls_session_t session) {
     tls_client_t *c = gnutls_transport_get_ptr(session);
     if (gnutls_certificate_verify_peers3(session, c->host, &c->problems) < 0)
         return GNUTLS_E_CERTIFICATE_ERROR;
     const bool is_trusted = !c->problems || ((c->problems & GNUTLS_CERT_SIGNER_NOT_FOUND) &&
                                              is_start_of_chain_trusted(c));
-    return is_trusted ? 0 : GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR;
+    if (is_trusted) c->flaw = find_flaw(session);
+    return is_trusted && !c->flaw ? 0 : GNUTLS_E_CERTIFICATE_VERIFICATION_ERROR;
 }
 
 void tls_client_set_name(tls_client_t *c, const char *name) {
@@ -126,29 +154,6 @@ err_t tls_client_set_certificate(tls_client_t *c, const char *cert, const char *
         gnutls_certificate_set_x509_key_mem(c->credentials, &own, &secret, GNUTLS_X509_FMT_PEM);
     if (code >= 0) return ERR_OK;
     return why_set(why, ERR_MALFORMED, "the client's certificate: %s", gnutls_strerror(code));
-}
-
-static const char *flaw_of(gnutls_x509_crt_t cert) {
-    char text[256];
-    int type = 0;
-    if (!gnutls_x509_crt_check_key_purpose(cert, GNUTLS_KP_TLS_WWW_SERVER, 0))
-        return "the extended key usage of its certificate lacks serverAuth";
-    for (unsigned i = 0; type >= 0 || type == GNUTLS_E_SHORT_MEMORY_BUFFER; i++) {
-        size_t size = sizeof text;
-        type = gnutls_x509_crt_get_subject_alt_name(cert, i, text, &size, NULL);
-        if (type == GNUTLS_SAN_DNSNAME || type == GNUTLS_SAN_IPADDRESS) return "";
-    }
-    return "its certificate has the host only in the common name";
-}
-
-const char *tls_client_flaw(const tls_client_t *c) {
-    unsigned count = 0;
-    const gnutls_datum_t *sent = gnutls_certificate_get_peers(c->session, &count);
-    gnutls_x509_crt_t cert;
-    if (!sent || !count || gnutls_x509_crt_init(&cert) < 0) return "";
-    const char *flaw = gnutls_x509_crt_import(cert, sent, GNUTLS_X509_FMT_DER) ? "" : flaw_of(cert);
-    gnutls_x509_crt_deinit(cert);
-    return flaw;
 }
 
 void tls_client_destroy(tls_client_t **client) {
@@ -208,6 +213,8 @@ static ssize_t receive_all(tls_client_t *c, text_t *plain) {
 }
 
 static err_t refuse_certificate(const tls_client_t *c, why_t *why) {
+    if (c->flaw)
+        return why_set(why, ERR_IO, "tls: failed to verify certificate: x509: %s", c->flaw);
     gnutls_datum_t text = {0};
     (void)gnutls_certificate_verification_status_print(c->problems, GNUTLS_CRT_X509, &text, 0);
     err_t err = why_set(why, ERR_IO, "tls: failed to verify certificate for %s: %s", c->host,

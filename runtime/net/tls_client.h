@@ -19,8 +19,6 @@ void tls_client_set_name(tls_client_t *c, const char *name);
 // The client's own certificate (PEM), for a server that asks for one. Before the first run.
 err_t tls_client_set_certificate(tls_client_t *c, const char *cert, const char *key,
                                  why_t *why) MUST_USE;
-// Returns why Go would refuse the server's certificate that was accepted here, or "".
-const char *tls_client_flaw(const tls_client_t *c);
 void tls_client_destroy(tls_client_t **client);
 void tls_client_write(tls_client_t *c, bytes_t plain); // goes when the handshake is done
 // What came from the server. `plain` gets what it says, `out` what is to be sent to it.

@@ -77,8 +77,9 @@ bool pod_node_check_room(deciding_t *d) {
     const Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec, *old = ((Core__Pod *)d->old)->spec;
     const Core__Node *node = node_of(d);
     if (is_empty(spec->nodename) || msg_equal(&spec->base, &old->base)) return true;
-    if (!node) warnings_add(&d->warnings, TOLERATED "node \"%s\" not found", spec->nodename);
-    if (!node || !node->status) return true;
+    if (!node)
+        return plugin_forbid(d, arena_printf(d->arena, "node \"%s\" not found", spec->nodename));
+    if (!node->status) return true;
     quantities_t requests = pod_requests(d->arena, spec);
     quantities_t room =
         quantities_read(d->arena, node->status->allocatable, node->status->n_allocatable);

@@ -71,6 +71,8 @@ static const char *find_violations(const secured_t *pod, const security_policy_t
                                    bool has_details) {
     text_t out = {.arena = pod->arena};
     const long minor = minor_of(policy->version);
+    secured_t judged = *pod;
+    judged.minor = minor;
     const bool has_own_users =
         minor >= USER_NAMESPACES_MINOR && pod->spec->has_hostusers && !pod->spec->hostusers;
     for (size_t i = 0; i < LENGTH_OF(checks); i++) {
@@ -79,7 +81,7 @@ static const char *find_violations(const secured_t *pod, const security_policy_t
             minor >= checks[i].replaced_since)
             continue;
         if (has_own_users && policy->level <= checks[i].spares_up_to) continue;
-        const char *detail = checks[i].check(pod);
+        const char *detail = checks[i].check(&judged);
         if (detail) text_addf(&out, "%s%s", out.len ? ", " : "", checks[i].reason);
         if (detail && has_details) text_addf(&out, " (%s)", detail);
     }
@@ -289,9 +291,23 @@ bool podsecurity_validate(deciding_t *d) {
     if (refusal) return plugin_forbid(d, arena_printf(d->arena, "violates %s", refusal));
     const char *advice = judge(d, &pod, &warned);
     if (advice) warnings_add(&d->warnings, "would violate %s", advice);
-    const char *newer = security_too_new(&pod, minor_of(enforced.version));
-    if (newer && enforced.level != SECURITY_PRIVILEGED)
-        warnings_add(&d->warnings, TOLERATED "PodSecurity \"%s:%s\" does not allow %s",
-                     enforced.name, enforced.version, newer);
     return true;
+}
+
+const char *podsecurity_find_too_new(arena_t *arena, const ProtobufCMessage *ns,
+                                     const ProtobufCMessage *obj) {
+    static security_check_fn *const versioned[] = {security_selinux, security_sysctls};
+    const security_policy_t enforced = enforced_policy(arena, ns);
+    secured_t pinned;
+    if (enforced.level == SECURITY_PRIVILEGED || !find_pod(arena, obj, &pinned)) return nullptr;
+    secured_t latest = pinned;
+    pinned.minor = minor_of(enforced.version);
+    latest.minor = LONG_MAX;
+    for (size_t i = 0; i < LENGTH_OF(versioned); i++) {
+        const char *detail = versioned[i](&pinned);
+        if (detail && !versioned[i](&latest))
+            return arena_printf(arena, "PodSecurity \"%s:%s\" forbids: %s", enforced.name,
+                                enforced.version, detail);
+    }
+    return nullptr;
 }

@@ -9,3 +9,8 @@ typedef enum { SECURITY_PRIVILEGED, SECURITY_BASELINE, SECURITY_RESTRICTED } sec
 
 // False: the text names no level.
 bool security_level_parse(const char *text, security_level_t *ret_level);
+
+// Returns the sysctls or SELinux types of a pod or a workload that only a later version of the
+// standards allows than its namespace `ns` enforces. nullptr: there are none.
+const char *podsecurity_find_too_new(arena_t *arena, const ProtobufCMessage *ns,
+                                     const ProtobufCMessage *obj);

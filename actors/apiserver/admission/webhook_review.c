@@ -181,6 +181,16 @@ static Meta__StatusDetails *read_details(arena_t *arena, const node_t *details) 
     return errors.len ? NULL : read;
 }
 
+static err_t check_kind(const node_t *root, why_t *why) {
+    const char *version = or_empty(node_get_str(root, "apiVersion"));
+    const char *kind = or_empty(node_get_str(root, "kind"));
+    if (streq(version, "admission.k8s.io/v1") && streq(kind, "AdmissionReview")) return ERR_OK;
+    return why_set(why, ERR_MALFORMED,
+                   "expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview, got "
+                   "%s%s, Kind=%s",
+                   strchr(version, '/') ? "" : "/", version, kind);
+}
+
 err_t webhook_review_read(arena_t *arena, bytes_t json, const review_question_t *question,
                           review_answer_t *ret, why_t *why) {
     const char *uid = question->uid;
@@ -195,6 +205,7 @@ err_t webhook_review_read(arena_t *arena, bytes_t json, const review_question_t 
     if (!question->is_beta && !streq(or_empty(node_get_str(response, "uid")), uid))
         return why_set(why, ERR_MALFORMED, "expected response.uid=\"%s\", got \"%s\"", uid,
                        or_empty(node_get_str(response, "uid")));
+    if (!question->is_beta && check_kind(root, why)) return ERR_MALFORMED;
     const node_t *allowed = node_get(response, "allowed"), *status = node_get(response, "status");
     int64_t code = 0;
     ret->is_allowed = allowed && allowed->type == NODE_BOOL && allowed->is_true;
@@ -204,9 +215,6 @@ err_t webhook_review_read(arena_t *arena, bytes_t json, const review_question_t 
     if (number && node_is_int(number, &code) && code > 0 && code < 600) ret->code = (int32_t)code;
     ret->details = read_details(arena, node_get(status, "details"));
     ret->annotations = node_get(response, "auditAnnotations");
-    ret->lacks_kind = !question->is_beta &&
-                      (!streq(or_empty(node_get_str(root, "kind")), "AdmissionReview") ||
-                       !streq(or_empty(node_get_str(root, "apiVersion")), "admission.k8s.io/v1"));
     read_warnings(arena, node_get(response, "warnings"), ret);
     return read_patch(arena, response, question->is_beta, &ret->patch, why);
 }

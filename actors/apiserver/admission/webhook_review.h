@@ -22,7 +22,6 @@ typedef struct {
     size_t warnings_len;
     Meta__StatusDetails *details; // NULL: none
     const node_t *annotations;    // for the audit log; NULL: none
-    bool lacks_kind;              // or its version
 } review_answer_t;
 
 // ERR_MALFORMED: that is no answer to this question.

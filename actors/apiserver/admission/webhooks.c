@@ -111,11 +111,15 @@ static hook_outcome_t fail_internally(deciding_t *d, const char *text) {
     return HOOK_REFUSES;
 }
 
-static hook_outcome_t fail(deciding_t *d, const hook_t *hook, const char *why) {
+static hook_outcome_t fail_in(deciding_t *d, const hook_t *hook, const char *step,
+                              const char *why) {
     if (streq(or_empty(hook->of.failure_policy), "Ignore")) return HOOK_ALLOWS;
-    return fail_internally(
-        d, arena_printf(d->arena, "failed calling webhook \"%s\": failed to call webhook: %s",
-                        or_empty(hook->of.name), why));
+    return fail_internally(d, arena_printf(d->arena, "failed calling webhook \"%s\": %s: %s",
+                                           or_empty(hook->of.name), step, why));
+}
+
+static hook_outcome_t fail(deciding_t *d, const hook_t *hook, const char *why) {
+    return fail_in(d, hook, "failed to call webhook", why);
 }
 
 static hook_outcome_t refuse(deciding_t *d, const hook_t *hook, const review_answer_t *answer) {
@@ -152,19 +156,12 @@ static bool concerns(deciding_t *d, const hook_t *hook, const view_t *view,
     return conditions == CONDITIONS_HOLD;
 }
 
-static void tolerate(deciding_t *d, const hook_t *hook, const char *flaw) {
-    warnings_add(&d->warnings, TOLERATED "webhook \"%s\": %s", or_empty(hook->of.name), flaw);
-}
-
 static void take_remarks(deciding_t *d, const hook_t *hook, const review_answer_t *answer) {
     const node_t *notes = answer->annotations;
     for (size_t i = 0; i < answer->warnings_len; i++)
         warnings_add(&d->warnings, "%s", answer->warnings[i]);
     for (const node_t *n = notes && notes->type == NODE_MAP ? notes->first : NULL; n; n = n->next)
         if (n->type == NODE_STRING) decide_annotate(d, or_empty(hook->of.name), n->key, n->text);
-    if (answer->lacks_kind) tolerate(d, hook, "its answer is no AdmissionReview of v1");
-    if (answer->patch.len && hook->kind == &validatingwebhookconfiguration_kind)
-        tolerate(d, hook, "it may not return a patch");
 }
 
 // `ret`: what it answered, when it allows the change.
@@ -190,9 +187,15 @@ static hook_outcome_t consult(deciding_t *d, const hook_t *hook, const view_t *v
         return fail(d, hook, arena_printf(d->arena, "it answered with HTTP code %d", http->code));
     why_t why;
     bytes_t body = {http->body.data, http->body.len};
-    if (webhook_review_read(d->arena, body, &question, ret, &why)) return fail(d, hook, why.text);
+    err_t err = webhook_review_read(d->arena, body, &question, ret, &why);
+    if (!err && ret->patch.len && !question.is_beta &&
+        hook->kind == &validatingwebhookconfiguration_kind)
+        err = why_set(&why, ERR_MALFORMED, "validating webhook may not return response.patch");
+    if (err) {
+        *ret = (review_answer_t){};
+        return fail_in(d, hook, "received invalid webhook response", why.text);
+    }
     take_remarks(d, hook, ret);
-    if (!is_empty(http->flaw)) tolerate(d, hook, http->flaw);
     return ret->is_allowed ? HOOK_ALLOWS : refuse(d, hook, ret);
 }
 
@@ -210,8 +213,12 @@ static hook_outcome_t patch(deciding_t *d, const hook_t *hook, const view_t *vie
                                                or_empty(hook->of.name), why.text));
     if (err && err != ERR_MALFORMED) return fail(d, hook, why.text); // unknown fields are dropped
     const char *ns = d->change == CHANGE_CONNECT ? "" : object_meta_read(patched)->namespace_;
-    if (*d->r->ns && !is_empty(ns) && !streq(ns, d->r->ns))
-        tolerate(d, hook, "it may not change the namespace");
+    if (*d->r->ns && !is_empty(ns) && !streq(ns, d->r->ns)) {
+        decide_fail(d, status_bad_request(d->arena,
+                                          "the namespace of the provided object does not match the "
+                                          "namespace sent on the request"));
+        return HOOK_REFUSES;
+    }
     return view_replace(d, view, patched) ? HOOK_ALLOWS : HOOK_REFUSES;
 }
 

@@ -52,3 +52,20 @@ err_t revision_parse(const char *text, int64_t *ret_revision) {
 const char *revision_print(arena_t *arena, int64_t revision) {
     return arena_printf(arena, "%lld", (long long)revision);
 }
+
+Meta__Status *keys_continue_expired(arena_t *arena, const char *after) {
+    if (!after)
+        return status_new(arena, 410, "Expired",
+                          "The resourceVersion for the provided list is too old.");
+    Meta__Status *status = status_new(arena, 410, "Expired",
+                                      "The provided continue parameter is too old to display a "
+                                      "consistent list result. You can start a new list "
+                                      "without the continue parameter, or use the continue token "
+                                      "in this response to retrieve the remainder of the "
+                                      "results. Continuing with the provided token results in an "
+                                      "inconsistent list - objects that were created, "
+                                      "modified, or deleted between the time the first chunk was "
+                                      "returned and now may show up in the list.");
+    status->metadata->continue_ = keys_continue_print(arena, 0, after);
+    return status;
+}

@@ -32,3 +32,6 @@ err_t keys_continue_parse(arena_t *arena, const char *token, int64_t *ret_revisi
 // A resource version as objects carry it; "" and "0" give 0. ERR_MALFORMED.
 err_t revision_parse(const char *text, int64_t *ret_revision) MUST_USE;
 const char *revision_print(arena_t *arena, int64_t revision);
+// Returns the refusal of a revision that is too old. Its token leads on behind the key `after`, as
+// of now; nullptr: the request had no token.
+Meta__Status *keys_continue_expired(arena_t *arena, const char *after);

@@ -155,11 +155,13 @@ const char *security_proc(const secured_t *s) {
                      : NULL;
 }
 
-static bool bad_selinux_options(const Core__SELinuxOptions *o, terms_t *values) {
-    static const char *const types[] = {
-        "", "container_t", "container_init_t", "container_kvm_t", "container_engine_t", NULL};
+static bool bad_selinux_options(const Core__SELinuxOptions *o, bool allows_engine,
+                                terms_t *values) {
+    static const char *const types[] = {"", "container_t", "container_init_t", "container_kvm_t",
+                                        NULL};
     if (!o) return false;
-    bool is_type = is_one_of(or_empty(o->type), types);
+    bool is_type = is_one_of(or_empty(o->type), types) ||
+                   (allows_engine && streq(o->type, "container_engine_t"));
     if (!is_type) terms_add(values, arena_printf(values->arena, "type \"%s\"", o->type));
     if (!is_empty(o->user)) terms_add(values, "user may not be set");
     if (!is_empty(o->role)) terms_add(values, "role may not be set");
@@ -168,14 +170,21 @@ static bool bad_selinux_options(const Core__SELinuxOptions *o, terms_t *values) 
 
 static bool bad_selinux(const Core__Container *c, const Core__SecurityContext *sc,
                         terms_t *values) {
-    return bad_selinux_options(sc->selinuxoptions, values);
+    return bad_selinux_options(sc->selinuxoptions, true, values);
+}
+
+static bool bad_selinux_or_engine(const Core__Container *c, const Core__SecurityContext *sc,
+                                  terms_t *values) {
+    return bad_selinux_options(sc->selinuxoptions, false, values);
 }
 
 const char *security_selinux(const secured_t *s) {
     terms_t values = {.arena = s->arena};
     const Core__PodSecurityContext *pod = s->spec->securitycontext;
-    bool is_pod = pod && bad_selinux_options(pod->selinuxoptions, &values);
-    terms_t names = secured_offenders(s, bad_selinux, &values);
+    const bool allows_engine = s->minor >= 31;
+    bool is_pod = pod && bad_selinux_options(pod->selinuxoptions, allows_engine, &values);
+    terms_t names =
+        secured_offenders(s, allows_engine ? bad_selinux : bad_selinux_or_engine, &values);
     const char *by = secured_setters(s, is_pod, &names);
     return by ? arena_printf(s->arena, "%s set forbidden securityContext.seLinuxOptions: %s", by,
                              terms_join(&values, ""))
@@ -199,50 +208,34 @@ const char *security_seccomp(const secured_t *s) {
               : NULL;
 }
 
+static bool is_safe_sysctl(const char *name, long minor) {
+    static const struct {
+        const char *name;
+        long since;
+    } safe[] = {{"kernel.shm_rmid_forced", 0},
+                {"net.ipv4.ip_local_port_range", 0},
+                {"net.ipv4.tcp_syncookies", 0},
+                {"net.ipv4.ping_group_range", 0},
+                {"net.ipv4.ip_unprivileged_port_start", 0},
+                {"net.ipv4.ip_local_reserved_ports", 27},
+                {"net.ipv4.tcp_keepalive_time", 29},
+                {"net.ipv4.tcp_fin_timeout", 29},
+                {"net.ipv4.tcp_keepalive_intvl", 29},
+                {"net.ipv4.tcp_keepalive_probes", 29},
+                {"net.ipv4.tcp_rmem", 32},
+                {"net.ipv4.tcp_wmem", 32}};
+    for (size_t i = 0; i < LENGTH_OF(safe); i++)
+        if (streq(name, safe[i].name)) return minor >= safe[i].since;
+    return false;
+}
+
 const char *security_sysctls(const secured_t *s) {
-    static const char *const allowed[] = {"kernel.shm_rmid_forced",
-                                          "net.ipv4.ip_local_port_range",
-                                          "net.ipv4.tcp_syncookies",
-                                          "net.ipv4.ping_group_range",
-                                          "net.ipv4.ip_unprivileged_port_start",
-                                          "net.ipv4.ip_local_reserved_ports",
-                                          "net.ipv4.tcp_keepalive_time",
-                                          "net.ipv4.tcp_fin_timeout",
-                                          "net.ipv4.tcp_keepalive_intvl",
-                                          "net.ipv4.tcp_keepalive_probes",
-                                          "net.ipv4.tcp_rmem",
-                                          "net.ipv4.tcp_wmem",
-                                          NULL};
-    const Core__PodSecurityContext *pod = s->spec->securitycontext;
-    terms_t names = {.arena = s->arena};
-    for (size_t i = 0; pod && i < pod->n_sysctls; i++)
-        if (!is_one_of(pod->sysctls[i]->name, allowed)) terms_add(&names, pod->sysctls[i]->name);
-    return names.len ? terms_join(&names, "") : NULL;
-}
-
-static bool is_engine(const Core__SELinuxOptions *o) {
-    return o && streq(or_empty(o->type), "container_engine_t");
-}
-
-static bool runs_engine(const Core__Container *c, const Core__SecurityContext *sc,
-                        terms_t *values) {
-    return is_engine(sc->selinuxoptions);
-}
-
-const char *security_too_new(const secured_t *s, long minor) {
     const Core__PodSecurityContext *pod = s->spec->securitycontext;
     terms_t names = {.arena = s->arena};
     for (size_t i = 0; pod && i < pod->n_sysctls; i++) {
         const char *name = or_empty(pod->sysctls[i]->name);
-        long since = has_suffix(name, "mem")                                       ? 32
-                     : strstr(name, "_keepalive_") || has_suffix(name, "_timeout") ? 29
-                     : has_suffix(name, "_reserved_ports")                         ? 27
-                                                                                   : 0;
-        if (minor < since) terms_add(&names, name);
+        if (!is_safe_sysctl(name, s->minor)) terms_add(&names, name);
     }
-    if (minor < 31 &&
-        ((pod && is_engine(pod->selinuxoptions)) || secured_offenders(s, runs_engine, NULL).len))
-        terms_add(&names, "container_engine_t");
     return names.len ? terms_join(&names, "") : NULL;
 }
 

@@ -23,6 +23,7 @@ typedef struct {
     const Core__PodSpec *spec;
     const Core__Container **containers; // of all roles, init containers first
     size_t containers_len;
+    long minor; // of the version of the standards that judges it
 } secured_t;
 secured_t secured_of(arena_t *arena, const Meta__ObjectMeta *meta, const Core__PodSpec *spec);
 
@@ -32,9 +33,6 @@ typedef bool offends_fn(const Core__Container *c, const Core__SecurityContext *s
 terms_t secured_offenders(const secured_t *s, offends_fn *offends, terms_t *values);
 // "pod and container "a"": those that set something wrong. NULL: none.
 const char *secured_setters(const secured_t *s, bool pod, const terms_t *containers);
-
-// Returns the sysctls and SELinux types that only versions after 1.`minor` allow, or NULL.
-const char *security_too_new(const secured_t *s, long minor);
 
 // The detail of what is wrong; NULL: nothing.
 typedef const char *security_check_fn(const secured_t *s);

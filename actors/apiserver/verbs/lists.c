@@ -137,27 +137,9 @@ void list_open(actor_t *me, const message_t *msg, const void *body) {
 }
 
 // ---- the answer ---------------------------------------------------------------------------------
-// The token leads on as of now: whoever takes it gets the rest, of another revision.
 static void fail_expired(actor_t *me, job_t *job) {
-    arena_t *arena = actor_arena(me);
     const list_work_t *list = job->work;
-    if (!list->after) {
-        job_fail_status(me, job,
-                        status_new(arena, 410, "Expired",
-                                   "The resourceVersion for the provided list is too old."));
-        return;
-    }
-    Meta__Status *status = status_new(arena, 410, "Expired",
-                                      "The provided continue parameter is too old to display a "
-                                      "consistent list result. You can start a new list "
-                                      "without the continue parameter, or use the continue token "
-                                      "in this response to retrieve the remainder of the "
-                                      "results. Continuing with the provided token results in an "
-                                      "inconsistent list - objects that were created, "
-                                      "modified, or deleted between the time the first chunk was "
-                                      "returned and now may show up in the list.");
-    status->metadata->continue_ = keys_continue_print(arena, 0, list->after);
-    job_fail_status(me, job, status);
+    job_fail_status(me, job, keys_continue_expired(actor_arena(me), list->after));
 }
 
 // False: refused, the job is gone.

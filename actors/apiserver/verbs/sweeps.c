@@ -114,12 +114,7 @@ static const Meta__Status *select_records(actor_t *me, sweep_work_t *sweep, cons
         return NULL;
     if (is_exact)
         return status_new(arena, 410, "Expired", "The provided resourceVersion is not available.");
-    warnings_add(&sweep->parts.warnings,
-                 TOLERATED "the continue token is too old; the present objects are selected");
-    sweep->listed_at = cache->revision;
-    err_t err = selection_snapshot(&sweep->selection, cache, after, 0, 0, &sweep->records);
-    assert(err == ERR_OK); // the present is always there
-    return NULL;
+    return keys_continue_expired(arena, after);
 }
 
 static const Meta__Status *begin(actor_t *me, job_t *job, const Api__DeleteCollection *ask) {

@@ -65,7 +65,6 @@ static void fail(actor_t *me, webhook_request_t *c, const char *why) {
 static void answer(actor_t *me, webhook_request_t *c) {
     Webhook__Answer answer = WEBHOOK__ANSWER__INIT;
     answer.code = c->http.reply.code;
-    answer.flaw = tls_client_flaw(c->http.tls);
     answer.body = (ProtobufCBinaryData){c->body.len, (uint8_t *)text_str(&c->body)};
     caller_reply(me, &c->caller, &answer.base);
     call_free(me, c);

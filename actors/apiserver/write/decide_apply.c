@@ -90,7 +90,12 @@ bool decode_apply(deciding_t *d) {
     const ProtobufCMessage *live =
         d->present->exists ? decide_answer(d, d->present->obj, &k) : NULL;
     field_writer_t writer = own_writer(d, r->asked);
-    if (kind_is_custom(r->asked)) custom_warn_of_nulls(r->asked, wanted, &d->warnings);
+    field_errors_t nulls = {.arena = d->arena};
+    // The manifests folder stands for `kubectl apply`, which drops a null.
+    if (r->who.is_client && kind_is_custom(r->asked)) custom_check_nulls(r->asked, wanted, &nulls);
+    if (nulls.len)
+        return decide_fail(d, status_invalid(d->arena, r->asked->group, r->asked->name, r->name,
+                                             &nulls));
     ProtobufCMessage *obj;
     Meta__Status *status = managed_apply(d->arena, &writer, r->apply->force, live, wanted, &obj);
     if (status) return decide_fail(d, status);

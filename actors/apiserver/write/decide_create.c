@@ -1,6 +1,7 @@
 // Create: POST of an object, apply of one that is not there, PUT of one where the kind allows it.
 #include "actors/apiserver/decision/addresses.h"
 #include "actors/apiserver/write/stages.h"
+#include <errno.h>
 
 // ---- decode -------------------------------------------------------------------------------------
 // False: refused.
@@ -74,11 +75,17 @@ static bool check_free(deciding_t *d) {
     return decide_fail(d, status);
 }
 
+// Kubernetes ignores a version that is no number of 64 bits, or is 0.
+static bool is_revision(const char *version) {
+    if (version[strspn(version, "0123456789")]) return false;
+    errno = 0;
+    return strtoull(version, nullptr, 10) && errno != ERANGE;
+}
+
 void commit_create(deciding_t *d) {
     alloc_plan_t allocs = {0};
-    const char *version = or_empty(object_meta_read(d->obj)->resourceversion);
     // In Kubernetes the store refuses it, so a dry run does not.
-    if (*version && !streq(version, "0") && !d->r->dry_run)
+    if (is_revision(or_empty(object_meta_read(d->obj)->resourceversion)) && !d->r->dry_run)
         decide_fail(d, status_new(d->arena, 500, "",
                                   "resourceVersion should not be set on objects to be created"));
     else if (decide_allocate(d, &allocs) && check_free(d))

@@ -15,7 +15,7 @@ static bool check_preconditions(deciding_t *d) {
     const Api__Delete *options = d->options;
     const Meta__ObjectMeta *meta = object_meta_read(d->present->obj);
     const char *cause = NULL;
-    bool is_other = !is_empty(options->uid) && !streq(options->uid, or_empty(meta->uid));
+    bool is_other = (options->has_uid || !is_empty(options->uid)) && !streq(options->uid, or_empty(meta->uid));
     // Kubernetes' namespaces have words of their own for it.
     if (is_other && d->r->stored == &namespace_kind) {
         cause = arena_printf(d->arena,
@@ -29,7 +29,7 @@ static bool check_preconditions(deciding_t *d) {
                          "the UID in the precondition (%s) does not match the UID in record (%s). "
                          "The object might have been deleted and then recreated",
                          options->uid, or_empty(meta->uid));
-    else if (!is_empty(options->resource_version) &&
+    else if ((options->has_resource_version || !is_empty(options->resource_version)) &&
              !streq(options->resource_version, or_empty(meta->resourceversion)))
         cause = arena_printf(d->arena,
                              "the ResourceVersion in the precondition (%s) does not match the "

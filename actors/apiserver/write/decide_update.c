@@ -217,12 +217,14 @@ bool decode_replicas(deciding_t *d, ProtobufCMessage *wanted, int32_t *ret_repli
 
 static bool decode_scale(deciding_t *d, ProtobufCMessage *scale) {
     int32_t replicas;
-    field_errors_t tolerated = {.arena = d->arena};
+    field_errors_t errors = {.arena = d->arena};
     if (d->r->who.is_client && !kind_is_custom(d->r->stored)) {
         object_meta(d->arena, scale)->namespace_ = d->r->ns;
-        check_meta(&tolerated, scale, NULL, *d->r->ns, rule_dns_subdomain);
+        check_meta(&errors, scale, NULL, *d->r->ns, rule_dns_subdomain);
     }
-    warnings_tolerate(&d->warnings, &tolerated);
+    if (errors.len)
+        return decide_fail(d, status_invalid(d->arena, scale_kind.group, scale_kind.name,
+                                             d->r->name, &errors));
     if (!check_preconditions(d, object_meta_read(scale)) || !decode_replicas(d, scale, &replicas))
         return false;
     const kind_t *k = decide_scaled_kind(d->r);

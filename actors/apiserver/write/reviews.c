@@ -23,6 +23,26 @@ static bool refuse(deciding_t *d, const field_errors_t *errors) {
            decide_fail(d, status_invalid(d->arena, AUTHORIZATION, "", "", errors));
 }
 
+static void check_selector(field_errors_t *e, const char *name, const char *raw,
+                           size_t requirements) {
+    const char *path = field_path(e, "spec.resourceAttributes.%s", name);
+    if (!is_empty(raw) && requirements)
+        field_invalid_str(e, field_path(e, "%s.rawSelector", path), raw,
+                          "may not specified at the same time as requirements");
+    if (is_empty(raw) && !requirements)
+        field_required(e, field_path(e, "%s.requirements", path),
+                       arena_printf(e->arena,
+                                    "when %s is specified, requirements or rawSelector is required",
+                                    path));
+}
+
+static void check_selectors(field_errors_t *e, const Authorization__ResourceAttributes *of) {
+    const Authorization__FieldSelectorAttributes *fields = of->fieldselector;
+    const Authorization__LabelSelectorAttributes *labels = of->labelselector;
+    if (fields) check_selector(e, "fieldSelector", fields->rawselector, fields->n_requirements);
+    if (labels) check_selector(e, "labelSelector", labels->rawselector, labels->n_requirements);
+}
+
 static void check_attributes(field_errors_t *e, const Authorization__ResourceAttributes *resource,
                              const Authorization__NonResourceAttributes *path) {
     if (resource && path)
@@ -35,6 +55,7 @@ static void check_attributes(field_errors_t *e, const Authorization__ResourceAtt
         field_invalid_raw(e, "spec.resourceAttributes", "null",
                           "exactly one of nonResourceAttributes or resourceAttributes must be "
                           "specified");
+    if (resource) check_selectors(e, resource);
 }
 
 // Only a LocalSubjectAccessReview may say in which namespace it is.
@@ -47,18 +68,10 @@ static void check_meta_is_empty(field_errors_t *e, const ProtobufCMessage *obj, 
     if (!is_empty_meta) field_invalid_raw(e, "metadata", "{}", "must be empty");
 }
 
-static void check_selector(deciding_t *d, const char *name, const char *raw, size_t requirements) {
-    if (is_empty(raw) == !requirements)
-        warnings_add(&d->warnings, TOLERATED "%s needs either rawSelector or requirements", name);
-}
-
 // Returns the node that the field selector demands, or NULL. No other right depends on a selector.
 static const char *read_selectors(deciding_t *d, const Authorization__ResourceAttributes *of) {
     const Authorization__FieldSelectorAttributes *fields = of->fieldselector;
-    const Authorization__LabelSelectorAttributes *labels = of->labelselector;
-    if (labels) check_selector(d, "labelSelector", labels->rawselector, labels->n_requirements);
     if (!fields) return NULL;
-    check_selector(d, "fieldSelector", fields->rawselector, fields->n_requirements);
     for (size_t i = 0; i < fields->n_requirements; i++) {
         const Meta__FieldSelectorRequirement *r = fields->requirements[i];
         if (streq(or_empty(r->key), "spec.nodeName") && streq(or_empty(r->operator_), "In") &&

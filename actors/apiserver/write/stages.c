@@ -3,6 +3,7 @@
 #include "actors/apiserver/write/reviews.h"
 #include "runtime/api/check.h"
 #include "runtime/api/custom_check.h"
+#include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/kinds/disabled.h"
 #include "runtime/api/message/unknown_fields.h"
 #include "runtime/api/strict.h"
@@ -132,15 +133,18 @@ static void apply_rules(const deciding_t *d, const ProtobufCMessage *obj, field_
         k->validate(obj, d->old, errors);
 }
 
+// A restore brings back what was stored, also if the command runs its plan itself.
+static bool skips_strict_checks(const request_t *r) {
+    return is_own_actor(&r->who) || (r->verb == VERB_CREATE && identity_is_role(&r->who, "cli") &&
+                                     streq(or_empty(r->create->field_manager), OPERATION_RESTORER));
+}
+
 static void find_errors(deciding_t *d, field_errors_t *errors) {
     field_errors_t found = {.arena = d->arena}, stored = {.arena = d->arena};
-    field_errors_t tolerated = {.arena = d->arena};
     errors->strict = &found;
-    errors->tolerated = found.tolerated = is_own_actor(&d->r->who) ? NULL : &tolerated;
     apply_rules(d, d->obj, errors);
-    errors->strict = errors->tolerated = NULL;
-    if (!errors->len && !found.len) warnings_tolerate(&d->warnings, &tolerated);
-    if (!found.len || is_own_actor(&d->r->who)) return;
+    errors->strict = NULL;
+    if (!found.len || skips_strict_checks(d->r)) return;
     if (d->old) apply_rules(d, d->old, &(field_errors_t){.arena = d->arena, .strict = &stored});
     strict_add_new(errors, &found, &stored);
 }
@@ -151,6 +155,7 @@ static void find_schema_errors(deciding_t *d, field_errors_t *errors) {
                             d->old ? decide_convert(d, k->version, asked, d->old) : NULL};
     if (((const Custom__Object *)write.obj)->content == d->defaulted_content)
         write.content = x_steal(&d->defaulted_tree);
+    write.skips_strict_checks = skips_strict_checks(d->r);
     custom_validate(asked, &write, errors, &d->warnings);
 }
 

@@ -41,7 +41,7 @@ static void check_manager(field_errors_t *errors, const char *manager) {
 }
 
 static void check_dry_run(field_errors_t *errors, const char *dry_run) {
-    if (!*dry_run || streq(dry_run, "All")) return;
+    if (!dry_run || streq(dry_run, "All")) return;
     const char *printed = arena_printf(errors->arena, "[%s]", field_quoted(errors, dry_run));
     static const char *const known[] = {"All", NULL};
     field_not_supported_raw(errors, "dryRun", printed, known);
@@ -54,7 +54,7 @@ Meta__Status *options_check_write(arena_t *arena, const char *name, const rest_c
     if (streq(name, "PatchOptions") && !applies && *query(call, "force"))
         field_forbidden(&errors, "force", "may not be specified for non-apply patch");
     check_manager(&errors, query(call, "fieldManager"));
-    check_dry_run(&errors, query(call, "dryRun"));
+    check_dry_run(&errors, call->query(call->arg, "dryRun"));
     const char *level = query(call, "fieldValidation");
     bool is_known = false;
     for (size_t i = 0; levels[i]; i++) is_known |= streq(level, levels[i]);
@@ -64,13 +64,18 @@ Meta__Status *options_check_write(arena_t *arena, const char *name, const rest_c
 
 Meta__Status *options_check_delete(arena_t *arena, const Meta__DeleteOptions *options,
                                    const rest_call_t *call) {
+    static const char *const policies[] = {"Foreground", "Background", "Orphan", "nil", nullptr};
     field_errors_t errors = {.arena = arena};
+    const char *grace = call->body.len ? nullptr : call->query(call->arg, "gracePeriodSeconds");
+    const char *policy =
+        call->body.len ? options->propagationpolicy : call->query(call->arg, "propagationPolicy");
+    if (grace && !*grace)
+        return status_bad_request(arena, "strconv.ParseInt: parsing \"\": invalid syntax");
+    if (policy && !*policy) field_not_supported(&errors, "propagationPolicy", policy, policies);
     if (options->has_orphandependents && options->propagationpolicy)
         field_invalid_str(&errors, "propagationPolicy", options->propagationpolicy,
                           "orphanDependents and deletionPropagation cannot be both set");
-    check_dry_run(&errors, query(call, "dryRun"));
-    if (call->query(call->arg, "dryRun") && !*query(call, "dryRun"))
-        field_not_supported_raw(&errors, "dryRun", "[\"\"]", (const char *const[]){"All", NULL});
+    check_dry_run(&errors, call->query(call->arg, "dryRun"));
     for (size_t i = 0; i < options->n_dryrun; i++) check_dry_run(&errors, options->dryrun[i]);
     return refuse("DeleteOptions", &errors);
 }

@@ -95,10 +95,6 @@ static Api__SentOptions *sent_options(arena_t *arena, const rest_call_t *call, b
     return sent;
 }
 
-static void tolerate(translated_t *out, const char *what) {
-    warnings_add(&out->warnings, TOLERATED "%s", what);
-}
-
 // ---- one function a verb ------------------------------------------------------------------------
 static Meta__Status *make_get(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                               translated_t *out) {
@@ -106,7 +102,9 @@ static Meta__Status *make_get(arena_t *arena, const rest_route_t *route, const r
     get->resource = translate_resource(arena, route);
     out->message = &get->base;
     out->answer = ANSWER_OBJECT;
-    if (query_bool(call, "export")) tolerate(out, "the option export, which is ignored");
+    if (query_bool(call, "export"))
+        return status_bad_request(
+            arena, "the export parameter, deprecated since v1.14, is no longer supported");
     return query_revision(arena, call, &get->min_revision);
 }
 
@@ -326,7 +324,8 @@ static Meta__Status *make_patch(arena_t *arena, const rest_route_t *route, const
     while (i < LENGTH_OF(types) && !(strlen(types[i].content_type) == len &&
                                      strncmp(types[i].content_type, content_type, len) == 0))
         i++;
-    if (kind_is_custom(body) && types[i % LENGTH_OF(types)].type == API__PATCH__TYPE__STRATEGIC)
+    if (kind_is_custom(out->kind) &&
+        types[i % LENGTH_OF(types)].type == API__PATCH__TYPE__STRATEGIC)
         return status_new(arena, 415, "UnsupportedMediaType",
                           "the body of the request was in an unknown format - accepted media types "
                           "include: application/json-patch+json, application/merge-patch+json, "
@@ -340,8 +339,6 @@ static Meta__Status *make_patch(arena_t *arena, const rest_route_t *route, const
     patch->dry_run = *query(call, "dryRun") != 0;
     patch->field_manager = apply_manager(arena, call);
     patch->sent = sent_options(arena, call, true);
-    if (kind_is_custom(out->kind) && patch->type == API__PATCH__TYPE__STRATEGIC)
-        tolerate(out, "a strategic merge patch of a custom kind");
     out->message = &patch->base;
     out->answer = ANSWER_OBJECT;
     return apply_check_patch(arena, body, call, out);
@@ -350,7 +347,7 @@ static Meta__Status *make_patch(arena_t *arena, const rest_route_t *route, const
 // ---- deletions ----------------------------------------------------------------------------------
 // Generated clients send null for options that are not set.
 static err_t parse_delete_options(arena_t *arena, bytes_t body, bool is_yaml, void **ret_options,
-                                  translated_t *translated, why_t *why) {
+                                  why_t *why) {
     const char *text = (const char *)body.at;
     nodes_t documents = {0};
     node_t *root = NULL;
@@ -361,7 +358,7 @@ static err_t parse_delete_options(arena_t *arena, bytes_t body, bool is_yaml, vo
     if (err || !root || root->type == NODE_NULL) return err;
     const char *kind = node_get_str(root, "kind");
     if (!is_empty(kind) && !streq(kind, "DeleteOptions"))
-        tolerate(translated, "the body of a deletion has another kind than DeleteOptions");
+        return why_set(why, ERR_INVALID, "decoded object cannot be converted to DeleteOptions");
     read_errors_t errors = {0};
     *ret_options = json_read_node(arena, &meta__delete_options__descriptor, root, false, &errors);
     if (!*ret_options) return why_set(why, ERR_TOO_LARGE, "needs too much memory");
@@ -369,8 +366,7 @@ static err_t parse_delete_options(arena_t *arena, bytes_t body, bool is_yaml, vo
 }
 
 static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call,
-                                         Meta__DeleteOptions **ret_options,
-                                         translated_t *translated) {
+                                         Meta__DeleteOptions **ret_options) {
     const ProtobufCMessageDescriptor *type = &meta__delete_options__descriptor;
     void *options = msg_new(arena, type);
     why_t why = {0};
@@ -380,8 +376,7 @@ static Meta__Status *read_delete_options(arena_t *arena, const rest_call_t *call
     if (call->body.len && media == MEDIA_PROTOBUF)
         err = msg_unpack(arena, type, object_stored_packed(call->body), &options, &why);
     else if (call->body.len)
-        err = parse_delete_options(arena, call->body, media == MEDIA_YAML, &options, translated,
-                                   &why);
+        err = parse_delete_options(arena, call->body, media == MEDIA_YAML, &options, &why);
     *ret_options = options;
     return err ? status_bad_request(arena, arena_strdup(arena, why.text)) : NULL;
 }
@@ -399,10 +394,7 @@ static void warn_of_delete_options(const rest_call_t *call, const Meta__DeleteOp
                 {"uid", only ? only->uid : NULL}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         const char *name = rows[i].name, *in_query = call->query(call->arg, name);
-        const char *text = call->body.len ? rows[i].text : in_query;
-        if (text && !*text && !streq(name, "orphanDependents"))
-            warnings_add(&out->warnings, TOLERATED "an empty %s, which is ignored", name);
-        if (call->body.len && in_query && !text && !rows[i].is_in_body)
+        if (call->body.len && in_query && !rows[i].text && !rows[i].is_in_body)
             warnings_add(&out->warnings,
                          "Kubernetes ignores %s in the query of a deletion that has a body", name);
     }
@@ -412,7 +404,7 @@ static void warn_of_delete_options(const rest_call_t *call, const Meta__DeleteOp
 static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Delete *out,
                                translated_t *translated) {
     Meta__DeleteOptions *options;
-    Meta__Status *status = read_delete_options(arena, call, &options, translated);
+    Meta__Status *status = read_delete_options(arena, call, &options);
     if (!status) status = options_check_delete(arena, options, call);
     if (status) return status;
     warn_of_delete_options(call, options, translated);
@@ -436,6 +428,9 @@ static Meta__Status *delete_of(arena_t *arena, const rest_call_t *call, Api__Del
         out->uid = or_empty(options->preconditions->uid);
         out->resource_version = or_empty(options->preconditions->resourceversion);
     }
+    const Meta__Preconditions *only = options->preconditions;
+    out->has_uid = only ? only->uid != nullptr : call->query(call->arg, "uid") != nullptr;
+    out->has_resource_version = only && only->resourceversion;
     out->dry_run = options->n_dryrun || *query(call, "dryRun");
     return NULL;
 }
@@ -499,7 +494,7 @@ static Meta__Status *make_sweep(arena_t *arena, const rest_route_t *route, const
 
 // ---- options of writes --------------------------------------------------------------------------
 static Meta__Status *check_options(arena_t *arena, const char *verb, const subresource_t *sub,
-                                   const rest_call_t *call, translated_t *out) {
+                                   const rest_call_t *call) {
     static const struct {
         const char *verb, *name;
     } rows[] = {{"create", "CreateOptions"},
@@ -509,8 +504,6 @@ static Meta__Status *check_options(arena_t *arena, const char *verb, const subre
         return status_bad_request(arena, "dryRun is not supported");
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         if (!streq(verb, rows[i].verb) || (sub && sub->is_stream)) continue;
-        if (call->query(call->arg, "dryRun") && !*query(call, "dryRun"))
-            tolerate(out, "an empty dryRun, which is ignored");
         return options_check_write(arena, rows[i].name, call);
     }
     return NULL;
@@ -561,7 +554,7 @@ Meta__Status *translate(arena_t *arena, const rest_route_t *route, const rest_ca
     out->kind = k;
     out->verb = verb;
     if (k->deprecated) warnings_add(&out->warnings, "%s", k->deprecated);
-    Meta__Status *status = check_options(arena, verb, sub, call, out);
+    Meta__Status *status = check_options(arena, verb, sub, call);
     if (status) return status;
     const kind_t *body = sub && sub->body ? sub->body : k;
     if (translate_reads_body(route, verb)) call = with_valid_json(arena, call);

@@ -64,7 +64,7 @@ static err_t parse_properties(parse_t *p, const node_t *tree, int depth, openapi
         err = parse_schema(p, c, depth, &one);
         at[len] = (openapi_property_t){c->key, c->key_len, one};
         s->has_rules |= one && one->has_rules;
-        s->has_warnings |= one && one->has_warnings;
+        s->has_strict_checks |= one && one->has_strict_checks;
     }
     if (err) return err;
     budget_sort(at, len, sizeof *at, property_order);
@@ -79,7 +79,7 @@ static err_t parse_one(parse_t *p, const node_t *tree, const char *key, int dept
     if (!n || n->type != NODE_MAP) return ERR_OK;
     err_t err = parse_schema(p, n, depth, ret);
     if (!err) s->has_rules |= (*ret)->has_rules;
-    if (!err) s->has_warnings |= (*ret)->has_warnings;
+    if (!err) s->has_strict_checks |= (*ret)->has_strict_checks;
     return err;
 }
 
@@ -159,8 +159,8 @@ static err_t parse_schema(parse_t *p, const node_t *tree, int depth, const opena
     s->int_or_string = node_get_true(tree, "x-kubernetes-int-or-string");
     s->is_embedded = node_get_true(tree, "x-kubernetes-embedded-resource");
     s->is_nullable = node_get_true(tree, "nullable");
-    s->warned_form = openapi_form_of(s->format);
-    s->has_warnings = s->warned_form || s->is_embedded;
+    s->strict_form = openapi_form_of(s->format);
+    s->has_strict_checks = s->strict_form || s->is_embedded;
     openapi_read_rules(p->arena, list_at(tree, "x-kubernetes-validations"), s);
     s->default_value = node_get(tree, "default");
     if (s->default_value) {

@@ -6,7 +6,8 @@
 //     err_t err = openapi_parse(arena, tree_of_the_schema, &schema, &why);
 //     openapi_prune(schema, object, NULL);
 //     openapi_default(arena, schema, object);
-//     bool has_right_types = openapi_validate_values(schema, object, old, &errors);
+//     openapi_validate_values(schema, object, old, &errors);
+//     bool has_right_types = openapi_allows_rules(&errors, 0);
 //     openapi_validate_rules(schema, object, old, has_right_types, &errors, &tolerated);
 //
 // Objects are trees (node.h). Metadata, kind and apiVersion of the object itself are left alone:
@@ -34,17 +35,19 @@ void openapi_default(arena_t *arena, const openapi_t *schema, node_t *object);
 bool openapi_has_default(const openapi_t *schema, const char *property);
 // Finds the fields with null that openapi_default would drop.
 void openapi_find_nulls(const openapi_t *schema, const node_t *object, field_errors_t *errors);
-// `old` is the object as it was; NULL: it is new. False: rules cannot rely on the types of values.
-bool openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
+// `old` is the object as it was; NULL: it is new.
+void openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
                              field_errors_t *errors);
+// Returns whether rules can rely on the types of values, after the errors from index `first` on.
+bool openapi_allows_rules(const field_errors_t *errors, size_t first);
 // Rules in CEL, which may compare with `old`. Without right types, one error says that they were
 // not checked. The errors of values that did not change go to `tolerated`.
 void openapi_validate_rules(const openapi_t *schema, const node_t *object, const node_t *old,
                             bool has_right_types, field_errors_t *errors,
                             field_errors_t *tolerated);
-// Finds changed values that Kubernetes refuses, and that Troupe accepts with a warning.
-void openapi_warn(const openapi_t *schema, const node_t *object, const node_t *old,
-                  field_errors_t *tolerated);
+// The strict checks (strict.h) of changed values: most formats, and the metadata of objects.
+void openapi_check_strictly(const openapi_t *schema, const node_t *object, const node_t *old,
+                            field_errors_t *errors);
 // Of the schema itself, which stands at `path`: defaults that it does not allow.
 typedef struct path path_t; // kinds/check.h
 void openapi_check_defaults(const openapi_t *schema, const path_t *path, field_errors_t *errors);

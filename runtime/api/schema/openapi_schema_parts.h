@@ -20,7 +20,7 @@ typedef struct {
 } openapi_limit_t;
 
 typedef struct openapi_rule openapi_rule_t; // openapi_rules.c
-typedef struct openapi_form openapi_form_t; // openapi_warn.c
+typedef struct openapi_form openapi_form_t; // openapi_strict.c
 
 struct openapi {
     const char *type; // "object", "array", "string", …; "": any
@@ -33,8 +33,8 @@ struct openapi {
     bool excludes_maximum, excludes_minimum;
     bool has_rules;                    // x-kubernetes-validations, here or below
     bool differs_in_cel;               // values, here or below, are there not what JSON says
-    bool has_warnings;                 // openapi_warn looks at something, here or below
-    const openapi_form_t *warned_form; // NULL: none
+    bool has_strict_checks;            // here or below
+    const openapi_form_t *strict_form; // NULL: none
     const openapi_rule_t *rules;       // its own
     size_t rules_len;
     const char *const *list_keys;         // NULL behind the last one; NULL: not a list by keys
@@ -61,9 +61,11 @@ const node_t *const *openapi_old_parts(arena_t *arena, const openapi_t *s, const
                                        const node_t *old);
 // Like node_equal, but lists by keys may be in another order.
 bool openapi_is_unchanged(arena_t *arena, const openapi_t *s, const node_t *now, const node_t *old);
-const openapi_form_t *openapi_form_of(const char *format); // NULL: it gives no warnings
+const openapi_form_t *openapi_form_of(const char *format); // NULL: it has no strict check
 
 // Checks kind, apiVersion and metadata of an object, which openapi_validate_values leaves out.
+void openapi_tell_type(field_errors_t *e, const path_t *path, const char *wanted,
+                       const char *value);
 void openapi_check_typed_meta(field_errors_t *errors, const openapi_t *s, const node_t *object,
                               const node_t *old, const path_t *path);
 

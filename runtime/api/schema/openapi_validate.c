@@ -58,8 +58,8 @@ static void tell_value(field_errors_t *e, const path_t *path, const node_t *v, c
 }
 
 // `value` is the type that was found, or the text that has not the wanted form.
-static void tell_type(field_errors_t *e, const path_t *path, const char *wanted,
-                      const char *value) {
+void openapi_tell_type(field_errors_t *e, const path_t *path, const char *wanted,
+                       const char *value) {
     if (is_only_counted(e)) return;
     const char *quoted = field_quoted(e, value);
     const char *rule = arena_printf(e->arena, "must be of type %s: %s", wanted, quoted);
@@ -77,7 +77,7 @@ static bool has_type(const openapi_t *s, const node_t *v) {
     return streq(s->type, type_name(v));
 }
 
-// openapi_warn.c has the other formats.
+// openapi_strict.c has the other formats.
 static bool has_format(const char *format, const node_t *v) {
     int64_t nanos;
     if (streq(format, "date-time")) return format_is_time(v->text);
@@ -109,7 +109,7 @@ static void check_string(field_errors_t *e, const openapi_t *s, const node_t *v,
                                 (long long)s->min_length));
     if (s->pattern && !fits_pattern(s->pattern, v->text))
         tell_value(e, path, v, arena_printf(e->arena, "should match '%s'", s->pattern));
-    if (*s->format && !has_format(s->format, v)) tell_type(e, path, s->format, v->text);
+    if (*s->format && !has_format(s->format, v)) openapi_tell_type(e, path, s->format, v->text);
 }
 
 static void tell_limit(field_errors_t *e, const path_t *path, const node_t *v, const char *rule,
@@ -308,7 +308,8 @@ static void validate_value(field_errors_t *e, const openapi_t *s, const node_t *
     budget_spend(VALUE_STEPS + (v->type == NODE_LIST || v->type == NODE_MAP ? node_len(v) : 0));
     if (v->type == NODE_NULL && s->is_nullable) return;
     bool is_typed = has_type(s, v);
-    if (!is_typed) tell_type(e, path, s->int_or_string ? "integer,string" : s->type, type_name(v));
+    if (!is_typed)
+        openapi_tell_type(e, path, s->int_or_string ? "integer,string" : s->type, type_name(v));
     if (is_typed && v->type == NODE_STRING) check_string(e, s, v, path);
     if (is_typed && v->type == NODE_NUMBER) check_number(e, s, v, path);
     if (s->values) check_values(e, s, v, path);
@@ -400,13 +401,15 @@ static bool is_blocking(const field_error_t *error) {
     }
 }
 
-bool openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
+void openapi_validate_values(const openapi_t *schema, const node_t *object, const node_t *old,
                              field_errors_t *errors) {
-    size_t first = errors->len;
     validate_value(errors, schema, object, old, ROOT, true);
     if (has_repeated_items(errors->arena, schema, object) &&
         !(old && has_repeated_items(errors->arena, schema, old)))
         check_unique(errors, schema, object, ROOT, true);
+}
+
+bool openapi_allows_rules(const field_errors_t *errors, size_t first) {
     bool is_blocked = false;
     for (size_t i = first; i < errors->len; i++) is_blocked |= is_blocking(&errors->at[i]);
     return !is_blocked;

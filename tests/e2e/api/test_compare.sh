@@ -33,7 +33,7 @@ etcd --data-dir "$work/etcd" --unsafe-no-fsync --listen-client-urls "http://127.
     --initial-advertise-peer-urls "http://127.0.0.1:$peer" --initial-cluster "default=http://127.0.0.1:$peer" >> "$work/out" 2>&1 &
 real+=($!)
 # These are on by default in Kubernetes 1.36.
-gates=$(printf '%s=true,' ContainerRestartRules EnvFiles HostnameOverride ImageVolume RelaxedServiceNameValidation \
+gates=$(printf '%s=true,' ContainerRestartRules EnvFiles HostnameOverride ImageVolume RelaxedServiceNameValidation StrictIPCIDRValidation \
     DeploymentReplicaSetTerminatingReplicas HPAConfigurableTolerance ResourceHealthStatus MutableCSINodeAllocatableCount \
     DRA{ConsumableCapacity,DeviceTaints,ExtendedResource,PartitionableDevices,DeviceBindingConditions})
 kube-apiserver --feature-gates="${gates%,}" --bind-address=127.0.0.1 --advertise-address=127.0.0.1 --secure-port="$real_port" --cert-dir="$work/certificates" \

@@ -44,10 +44,10 @@ flawed() { # PORT FLAW [OPENSSL FLAGS]
     await 10 grep -q listening "$WORK/$port.log"
     AUTHORITIES=$(base64 -w0 "$WORK/$port.crt") configuration ValidatingWebhookConfiguration flawed "url: 'https://hook.test:$port/check'" |
         ctl apply -f - > /dev/null
-    check_text "a certificate that Kubernetes refuses for its $flaw gives a warning" "Kubernetes refuses this: .*$flaw" \
+    check_text "a certificate is refused for its $flaw" "failed to verify certificate: x509: .*$flaw" \
         "$(ctl create configmap "flawed-$port" 2>&1)"
 }
-flawed 8444 'common name'
+flawed 8444 'Common Name'
 flawed 8445 'key usage' -addext subjectAltName=DNS:hook.test -addext extendedKeyUsage=clientAuth
 ctl delete validatingwebhookconfiguration flawed > /dev/null
 

@@ -18,7 +18,6 @@ MASKS = [(re.compile(pattern), text) for pattern, text in (
 )]
 DRAWN = ("resourceVersion", "nodePort", "healthCheckNodePort", "expirationTimestamp")
 ABSENT = object()
-TOLERATED = "Kubernetes refuses this: "
 
 
 @dataclass
@@ -114,8 +113,6 @@ def message_of(answer: Answer) -> str:
 
 def differences(real: Answer, troupe: Answer) -> Iterator[str]:
     """Yields lines of the form `what: Kubernetes' value | Troupe's value`."""
-    if real.code >= 400 > troupe.code and any(TOLERATED in warning for warning in troupe.warnings):
-        return
     if real.code != troupe.code:
         yield f"code: {real.code} {message_of(real)} | {troupe.code} {message_of(troupe)}"
         return

@@ -60,11 +60,6 @@ def create(content: dict[str, Any], query: str = "?dryRun=All") -> Request:
     return Request("POST", PATH + query, {"apiVersion": "schemas.example.com/v1", "kind": "Form", "metadata": {"name": "x"}, **content})
 
 
-def verdicts(real: Answer, troupe: Answer) -> tuple[Answer, Answer]:
-    """Troupe warns of what it has once accepted."""
-    return Answer(real.code, None, []), Answer(422 if troupe.warnings else troupe.code, None, [])
-
-
 def messages(real: Answer, troupe: Answer) -> tuple[Answer, Answer]:
     one, other = (Answer(a.code, [cause["message"].split(": ", 2)[-1].removeprefix('"object": ') for cause in a.body["details"]["causes"]], [])
                   for a in (real, troupe))
@@ -80,20 +75,20 @@ def compare_schemas(pair: Pair, resources: list[Resource], seed: int) -> None:
     pair.wait(create({}))
     pair.compare("the default of a status in a dry run", create({}))
     pair.compare("the default of a status", create({"metadata": {"name": "s"}}, ""))
-    pair.compare("a schema for the name", create({"metadata": {"name": "long"}}), verdicts)
+    pair.compare("a schema for the name", create({"metadata": {"name": "long"}}))
     pair.compare("a schema for apiVersion", Request("POST", PATH.replace("v1", "v2") + "?dryRun=All", {
-        "apiVersion": "schemas.example.com/v2", "kind": "Form", "metadata": {"name": "x"}}), verdicts)
+        "apiVersion": "schemas.example.com/v2", "kind": "Form", "metadata": {"name": "x"}}))
     for text in ("v1", "v2"):
-        pair.compare(f"a schema for the embedded apiVersion {text}", create({"typed": {"apiVersion": text, "kind": "Pod"}}), verdicts)
+        pair.compare(f"a schema for the embedded apiVersion {text}", create({"typed": {"apiVersion": text, "kind": "Pod"}}))
     for target in ("s", "new"):
         for nulls in NULLS:
             pair.compare(f"apply {nulls} to {target}", Request("PATCH", f"{PATH}/{target}?dryRun=All&fieldManager=m", {
-                "apiVersion": "schemas.example.com/v1", "kind": "Form", "metadata": {"name": target}, **nulls}, content_type=APPLY), verdicts)
+                "apiVersion": "schemas.example.com/v1", "kind": "Form", "metadata": {"name": target}, **nulls}, content_type=APPLY))
     for form, texts in TEXTS.items():
         for text in texts:
-            pair.compare(f"format {form} of {text!r}", create({form: text}), verdicts)
+            pair.compare(f"format {form} of {text!r}", create({form: text}))
     for number, embedded in enumerate(EMBEDDED):
-        pair.compare(f"embedded object {number}", create({"embedded": embedded}), verdicts)
+        pair.compare(f"embedded object {number}", create({"embedded": embedded}))
     pair.compare("null items", create({"list": [1, None], "map": {"a": None}}))
     pair.compare("texts of rules", create({"printed": {
         "tags": ["a", "b"], "parts": [[{"id": 1, "n": 1}, {"id": 2, "n": 2}], [{"id": 1, "n": 3}, {"id": 4, "n": 4}]], "period": "1d12h"}}), messages)
@@ -103,6 +98,6 @@ def compare_schemas(pair: Pair, resources: list[Resource], seed: int) -> None:
     pair.wait(create({"metadata": {"name": "y"}, "limited": [{"id": 1}, {"id": 2}]}), lambda answer: answer.code == 422)
     for ids in ((2, 1), (2, 3)):
         pair.compare(f"a list that is too long becomes {ids}",
-                     Request("PATCH", PATH + "/x?dryRun=All", {"limited": [{"id": n} for n in ids]}, content_type=MERGE), verdicts)
+                     Request("PATCH", PATH + "/x?dryRun=All", {"limited": [{"id": n} for n in ids]}, content_type=MERGE))
     pair.must(Request("DELETE", f"{definitions}/{name}"))
     pair.wait(Request("GET", f"{definitions}/{name}"), lambda answer: answer.code == 404)

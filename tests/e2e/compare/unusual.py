@@ -1,7 +1,7 @@
 """unusual - compares requests that the other parts do not make: raw bodies, rare options, and short stories."""
 from typing import Any
 
-from answers import TOLERATED, Answer
+from answers import Answer
 from cluster import ACCESS, NS, POD, Resource
 from servers import JSON_PATCH, MERGE, STRATEGIC, Pair, Request
 
@@ -47,6 +47,11 @@ SINGLE = {
     "empty grace period": Request("DELETE", MAPS + "/x" + DRY + "&gracePeriodSeconds="),
     "empty policy": Request("DELETE", MAPS + "/x", {"dryRun": ["All"], "propagationPolicy": ""}),
     "empty uid": Request("DELETE", MAPS + "/x", {"dryRun": ["All"], "preconditions": {"uid": ""}}),
+    "empty version": Request("DELETE", MAPS + "/x", {"dryRun": ["All"], "preconditions": {"resourceVersion": ""}}),
+    "watch in YAML": Request("GET", MAPS + "?watch=true&timeoutSeconds=1", headers={"Accept": "application/yaml"}),
+    "label of a Scale": Request("PATCH", "/apis/apps/v1/namespaces/team/deployments/x/scale" + DRY, {"metadata": {"labels": {"a": "b c"}}}, content_type=MERGE),
+    "review with both selectors": node_lists_pods({"rawSelector": "a=b", "requirements": [ON_NODE]}),
+    "version that is no number": Request("POST", MAPS, {"metadata": {"name": "no-number", "resourceVersion": "v1"}}),
     "empty dryRun": Request("PATCH", MAPS + "/x?dryRun=", {}, content_type=MERGE),
     "strategic patch of a custom scale": Request("PATCH", WIDGETS + "/x/scale" + DRY, {}, content_type=STRATEGIC),
     "external name": new(NS + "/services", spec={"type": "ExternalName", "externalName": "a.example.com", "internalTrafficPolicy": "Local"}),
@@ -88,10 +93,11 @@ def compare_unusual(pair: Pair, resources: list[Resource], seed: int) -> None:
     for case, request in SINGLE.items():
         pair.compare("unusual: " + case, request)
     pair.compare("unusual: duplicate in a strict patch", Request("PATCH", MAPS + "/x?fieldValidation=Strict", TWICE, content_type=MERGE), code_only)
-    # Kubernetes 1.34 only warns of these addresses.
     for address in ("192.0.2.01", "::ffff:192.0.2.1", "192.0.2.1"):
-        real, troupe = pair.send(new(NS + "/pods", spec=POD | {"hostAliases": [{"ip": address, "hostnames": ["a"]}]}))
-        pair.record("unusual: address", Answer(real.code, bool(real.warnings), []), Answer(troupe.code, TOLERATED in str(troupe.warnings), []), address)
+        pair.compare("unusual: address " + address, new(NS + "/pods", spec=POD | {"hostAliases": [{"ip": address, "hostnames": ["a"]}]}))
+    for cidr in ("192.0.2.01/32", "::ffff:192.0.2.0/120", "192.0.2.1/24"):
+        pair.compare("unusual: range " + cidr, new("/apis/networking.k8s.io/v1/namespaces/team/networkpolicies",
+                                                   spec={"ingress": [{"from": [{"ipBlock": {"cidr": cidr}}]}]}))
     pair.must(Request("POST", NS + "/services", {"metadata": {"name": "balancer"}, "spec": {"type": "LoadBalancer", "ports": [{"port": 1}]}}))
     pair.compare("unusual: late class", Request("PATCH", NS + "/services/balancer" + DRY, {"spec": {"loadBalancerClass": "example.com/a"}}, content_type=MERGE))
     pair.must(Request("DELETE", NS + "/services/balancer"))

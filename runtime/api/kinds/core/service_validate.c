@@ -366,8 +366,8 @@ static void check_kept_families(const service_check_t *c) {
 static void check_kept_balancer(const service_check_t *c) {
     const Core__ServiceSpec *spec = c->spec, *old = c->old;
     if (!type_is(spec, "LoadBalancer") || !type_is(old, "LoadBalancer")) return;
-    field_errors_t *e = old->loadbalancerclass ? c->e : c->e->tolerated;
-    if (e && !streq(or_empty(spec->loadbalancerclass), or_empty(old->loadbalancerclass)))
+    field_errors_t *e = old->loadbalancerclass ? c->e : strict(c->e);
+    if (!streq(or_empty(spec->loadbalancerclass), or_empty(old->loadbalancerclass)))
         tell_invalid(e, PATH(c->path, "loadBalancerClass"), spec->loadbalancerclass,
                      "may not change once set");
     bool needed = streq(or_empty(spec->externaltrafficpolicy), "Local") &&

@@ -198,6 +198,12 @@ Test(apiserver_reads, an_expired_token_gives_one_that_goes_on_inconsistently)
             says,
             "The provided continue parameter is too old to display a consistent list result."),
         "%s", says);
+    Api__Resource resource = rig_resource(rig, "v1", "ConfigMap", "default", "");
+    Api__DeleteCollection sweep = API__DELETE_COLLECTION__INIT;
+    sweep.resource = &resource;
+    sweep.continue_ = list.continue_;
+    rig_ask(rig, &sweep.base);
+    cr_expect_eq(rig->err, ERR_EXPIRED, "such a token deletes nothing");
     list.continue_ = "0:default/c00";
     list.limit = 0;
     cr_expect_str_eq(rig_list(rig, "v1", "ConfigMap", &list), "c01 c02 z");

@@ -23,7 +23,8 @@ static void make_kind(void) {
     d.kind = "Widget";
     d.plural = "widgets";
     d.schema =
-        json_printf(&arena, "{'type':'object','properties':{'spec':" PART ",'status':" PART "}}");
+        json_printf(&arena, "{'type':'object','properties':{'spec':" PART ",'status':" PART
+                            ",'macs':{'type':'array','items':{'type':'string','format':'mac'}}}}");
     why_t why = {0};
     cr_assert_eq(custom_kind(&arena, &d, &widget, &why), ERR_OK, "%s", why.text);
 }
@@ -187,4 +188,14 @@ Test(custom_check, an_enum_matches_a_number_in_any_spelling)
     ProtobufCMessage *obj = object_of("{\"n\":1.00}");
     custom_conform(&arena, &widget.row, obj, NULL);
     cr_expect_str_empty(findings_of(&(custom_write_t){.obj = obj}));
+}
+
+Test(custom_check, a_wrong_format_is_refused_unless_it_is_stored_or_restored)
+{
+    const ProtobufCMessage *old = object_of("{\"macs\":[\"x\"]}");
+    const ProtobufCMessage *longer = object_of("{\"macs\":[\"02:00:5e:10:00:01\",\"x\"]}");
+    cr_expect(has_prefix(findings_of(&(custom_write_t){.obj = old}),
+                         "macs[0]: Invalid value: \"x\": macs[0] in body must be of type mac: "));
+    cr_expect_str_eq(findings_of(&(custom_write_t){.obj = longer, .old = old}), "");
+    cr_expect_str_eq(findings_of(&(custom_write_t){.obj = old, .skips_strict_checks = true}), "");
 }

@@ -56,7 +56,10 @@ static void on_call(actor_t *me, const message_t *msg, const void *body) {
         return;
     }
     const char *text =
-        arena_printf(arena, "{\"response\":{\"uid\":\"%s\",%s}}",
+        arena_printf(arena, "{%s\"response\":{\"uid\":\"%s\",%s}}",
+                     has_prefix(path, "/no-kind")
+                         ? ""
+                         : "\"kind\":\"AdmissionReview\",\"apiVersion\":\"admission.k8s.io/v1\",",
                      word_after(arena, json, "\"uid\":\""), response_to(arena, path));
     Webhook__Answer answer = WEBHOOK__ANSWER__INIT;
     answer.code = has_prefix(path, "/code/") ? (int)strtol(path + strlen("/code/"), NULL, 10) : 200;
@@ -488,22 +491,24 @@ Test(webhooks, see_the_options_of_a_client_but_no_account_that_it_claims)
     rig_ask(rig, &patch.base);
     expect_part(text_str(&story), "\"fieldManager\":\"m\",\"fieldValidation\":\"Warn\"");
     expect_part(text_str(&story), "\"username\":\"kubernetes-admin\""); // it is no controller
-    cr_expect_str_eq(rig->warnings,
-                     TOLERATED "webhook \"a.example.com\": its answer is no AdmissionReview of "
-                               "v1\n" AUDIT_MARK "a.example.com/k=v\n");
+    cr_expect_str_eq(rig->warnings, AUDIT_MARK "a.example.com/k=v\n");
     done(&rig, &story);
 }
 
-Test(webhooks, a_patch_that_has_no_effect_gives_a_warning)
+Test(webhooks, an_invalid_answer_refuses_the_request)
 {
-    text_t story = TEXT_HEAP;
-    api_rig_t *rig = rig_with(&story);
-    configure(rig, MUTATING, "a", "/meta/namespace/other", "");
-    configure(rig, VALIDATING, "b", "/add/k/v", "");
-    cr_assert_str_eq(rig_create(rig, MAP("x")), "CREATED");
-    expect_part(rig->warnings, "\"a.example.com\": it may not change the namespace");
-    expect_part(rig->warnings, "\"b.example.com\": it may not return a patch");
-    done(&rig, &story);
+    static const char *const cases[][3] = {
+        {MUTATING, "/meta/namespace/other", "does not match the namespace sent on the request"},
+        {VALIDATING, "/add/k/v",
+         "received invalid webhook response: validating webhook may not return response.patch"},
+        {MUTATING, "/no-kind", "Kind=AdmissionReview, got /, Kind="}};
+    for (size_t i = 0; i < LENGTH_OF(cases); i++) {
+        text_t story = TEXT_HEAP;
+        api_rig_t *rig = rig_with(&story);
+        configure(rig, cases[i][0], "a", cases[i][1], "");
+        expect_part(rig_create(rig, MAP("x")), cases[i][2]);
+        done(&rig, &story);
+    }
 }
 
 // ---- addresses ----------------------------------------------------------------------------------

@@ -1,4 +1,6 @@
-// Unusual writes that get Kubernetes' result, and those that pass with a warning.
+// Unusual writes that get Kubernetes' result.
+#include "actors/apiserver/admission/podsecurity.h"
+#include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/kinds/podspec/label_keys.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
@@ -26,52 +28,112 @@ static const char *patch(api_rig_t *rig, const char *kind, const char *sub, cons
     return rig_ask(rig, &ask.base);
 }
 
-Test(unusual_writes, warn_of_what_kubernetes_refuses_or_deprecates)
+static void expect_part(const char *text, const char *part) {
+    cr_expect(strstr(text, part), "\"%s\" lacks \"%s\"", text, part);
+}
+
+Test(unusual_writes, deprecated_fields_give_a_warning)
 {
-    static const char *const rows[][2] = {
-        {SERVICE("a", "externalIPs: [192.0.2.1], trafficDistribution: PreferClose"),
-         "spec.externalIPs is deprecated and may no longer be implemented in some clusters\n"
-         "spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"\n"},
-        {POD("a", "hostAliases: [{ip: 192.0.2.01, hostnames: [a]}]"), TOLERATED
-         "spec.hostAliases[0].ip: Invalid value: \"192.0.2.01\": must not have leading 0s\n"},
-        {POD("b", "dnsConfig: {nameservers: ['::ffff:192.0.2.1', 192.0.2.1, '2001:db8::1']}"),
-         TOLERATED
-         "spec.dnsConfig.nameservers[0]: Invalid value: \"::ffff:192.0.2.1\": must not be "
-         "an IPv4-mapped IPv6 address\n"},
-        {SERVICE("b", "type: LoadBalancer, loadBalancerSourceRanges: [0.0.0.0/0, 192.0.2.1/24]"),
-         TOLERATED
-         "spec.LoadBalancerSourceRanges[1]: Invalid value: \"192.0.2.1/24\": must not have "
-         "bits set beyond the prefix length\n"}};
     api_rig_t *rig = rig_new(1);
-    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        cr_assert_str_eq(rig_create(rig, rows[i][0]), "CREATED");
-        cr_expect_str_eq(rig->warnings, rows[i][1]);
-    }
-    rig_update(rig, SERVICE("b", "type: LoadBalancer, loadBalancerClass: a.io/b"), "");
-    cr_expect(has_prefix(rig->warnings, TOLERATED "spec.loadBalancerClass"), "%s", rig->warnings);
+    rig_create(rig, SERVICE("a", "externalIPs: [192.0.2.1], trafficDistribution: PreferClose"));
+    cr_expect_str_eq(
+        rig->warnings,
+        "spec.externalIPs is deprecated and may no longer be implemented in some clusters\n"
+        "spec.trafficDistribution: \"PreferClose\" is deprecated; use \"PreferSameZone\"\n");
     done(&rig);
 }
 
-Test(unusual_writes, pod_security_and_resizes_warn_of_what_kubernetes_refuses)
+Test(unusual_writes, ambiguous_addresses_and_a_late_class_are_refused)
+{
+    static const char *const rows[][2] = {
+        {POD("a", "hostAliases: [{ip: 192.0.2.01, hostnames: [a]}]"),
+         "spec.hostAliases[0].ip: Invalid value: \"192.0.2.01\": must not have leading 0s"},
+        {POD("b", "dnsConfig: {nameservers: ['::ffff:192.0.2.1', 192.0.2.1, '2001:db8::1']}"),
+         "must not be an IPv4-mapped IPv6 address"},
+        {SERVICE("b", "type: LoadBalancer, loadBalancerSourceRanges: [0.0.0.0/0, 192.0.2.1/24]"),
+         "must not have bits set beyond the prefix length"}};
+    api_rig_t *rig = rig_new(1);
+    for (size_t i = 0; i < LENGTH_OF(rows); i++)
+        expect_part(rig_create(rig, rows[i][0]), rows[i][1]);
+    cr_assert_str_eq(rig_create(rig, SERVICE("b", "type: LoadBalancer")), "CREATED");
+    expect_part(rig_update(rig, SERVICE("b", "type: LoadBalancer, loadBalancerClass: a.io/b"), ""),
+                "may not change once set");
+    done(&rig);
+}
+
+Test(unusual_writes, an_object_with_an_ambiguous_address_is_restored_updated_and_deleted)
 {
     api_rig_t *rig = rig_new(1);
+    rig_create(rig, POD("a", "hostAliases: [{ip: 192.0.2.1, hostnames: [a]}]"));
+    Core__Pod *pod = (Core__Pod *)rig->obj;
+    pod->metadata->resourceversion = "";
+    pod->spec->hostaliases[0]->ip = "192.0.2.01";
+    const bytes_t packed = msg_pack(&rig->arena, &pod->base);
+    cr_assert_str_eq(rig_delete(rig, "v1", "Pod", "default", "a"), "DELETED");
+    Api__Resource resource = rig_resource(rig, "v1", "Pod", "default", "");
+    Api__Create create = API__CREATE__INIT;
+    create.resource = &resource;
+    create.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
+    rig->as = "cli/c";
+    expect_part(rig_ask(rig, &create.base), "must not have leading 0s");
+    create.field_manager = OPERATION_RESTORER;
+    cr_assert_str_eq(rig_ask(rig, &create.base), "CREATED");
+    cr_expect_str_eq(patch(rig, "Pod", "", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}"),
+                     "CONFIGURED");
+    Api__Delete options = API__DELETE__INIT;
+    options.has_uid = true;
+    expect_part(rig_delete_with(rig, "v1", "Pod", "default", "a", &options),
+                "the UID in the precondition ()");
+    cr_expect_str_eq(rig_delete(rig, "v1", "Pod", "default", "a"), "DELETED");
+    done(&rig);
+}
+
+Test(unusual_writes, pod_security_holds_in_its_pinned_version)
+{
+#define NEWER                                                                    \
+    "securityContext: {sysctls: [{name: net.ipv4.tcp_rmem, value: '1'}, {name: " \
+    "net.ipv4.tcp_fin_timeout, value: '1'}], seLinuxOptions: {type: container_engine_t}}"
+    api_rig_t *rig = rig_new(1);
+    cr_assert_str_eq(rig_create(rig, POD("a", NEWER)), "CREATED");
+    const ProtobufCMessage *pod = rig->obj;
+    rig_get(rig, "v1", "Namespace", "", "default");
+    cr_expect_null(podsecurity_find_too_new(&rig->arena, rig->obj, pod));
     rig_update(rig,
                "{kind: Namespace, apiVersion: v1, metadata: {name: default, labels: {"
                "pod-security.kubernetes.io/enforce: baseline, "
                "pod-security.kubernetes.io/enforce-version: v1.29}}}",
                "");
-    rig_create(rig, POD("a", "nodeName: absent, securityContext: {sysctls: [{name: "
-                             "net.ipv4.tcp_rmem, value: '1'}, {name: net.ipv4.tcp_fin_timeout, "
-                             "value: '1'}], seLinuxOptions: {type: container_engine_t}}, "
-                             "initContainers: [{name: s, image: i, restartPolicy: Always, "
-                             "resources: {requests: {cpu: 1}}}]"));
-    cr_expect_str_eq(rig->warnings, TOLERATED "PodSecurity \"baseline:v1.29\" does not allow "
-                                              "net.ipv4.tcp_rmem, container_engine_t\n");
+    expect_part(or_empty(podsecurity_find_too_new(&rig->arena, rig->obj, pod)), "engine");
+    expect_part(rig_create(rig, POD("b", NEWER)),
+                "violates PodSecurity \"baseline:v1.29\": seLinuxOptions (pod set forbidden "
+                "securityContext.seLinuxOptions: type \"container_engine_t\"), forbidden sysctls "
+                "(net.ipv4.tcp_rmem)");
+    cr_expect_str_eq(patch(rig, "Pod", "", "{\"metadata\":{\"labels\":{\"a\":\"b\"}}}"),
+                     "CONFIGURED");
+    done(&rig);
+}
+
+Test(unusual_writes, a_resize_needs_the_node)
+{
+    api_rig_t *rig = rig_new(1);
+    rig_create(rig, POD("a", "nodeName: absent, initContainers: [{name: s, image: i, "
+                             "restartPolicy: Always, resources: {requests: {cpu: 1}}}]"));
     cr_expect_str_eq(patch(rig, "Pod", "resize",
                            "{\"spec\":{\"initContainers\":[{\"name\":\"s\",\"resources\":{"
                            "\"requests\":{\"cpu\":\"2\"}}}]}}"),
-                     "CONFIGURED");
-    cr_expect_str_eq(rig->warnings, TOLERATED "node \"absent\" not found\n");
+                     "pods \"a\" is forbidden: node \"absent\" not found");
+    done(&rig);
+}
+
+Test(unusual_writes, only_a_version_above_0_is_refused_in_a_new_object)
+{
+#define VERSIONED(v) \
+    "{kind: ConfigMap, apiVersion: v1, metadata: {generateName: a, resourceVersion: '" v "'}}"
+    api_rig_t *rig = rig_new(1);
+    cr_expect_str_eq(rig_create(rig, VERSIONED("00")), "CREATED");
+    cr_expect_str_eq(rig_create(rig, VERSIONED("v1")), "CREATED");
+    cr_expect_str_eq(rig_create(rig, VERSIONED("99999999999999999999")), "CREATED");
+    expect_part(rig_create(rig, VERSIONED("7")), "should not be set");
     done(&rig);
 }
 

@@ -346,18 +346,14 @@ Test(translate, unusual_requests_pass_as_in_kubernetes_or_with_a_warning)
 #define MERGE "application/merge-patch+json"
     static const struct {
         const char *method, *path, *type, *body, *warning;
-    } rows[] = {
-        {"POST", MAPS, NULL, "{\"data\":{\"a\":\"\xff\"},\"binaryData\":{\"b\":[1,255]}}"},
-        {"POST", MAPS, NULL, "{\"metadata\":{\"creationTimestamp\":\"2020-01-01T00:00:00,5Z\"}}"},
-        {"DELETE", MAPS "/m", "application/yaml", "gracePeriodSeconds: 1"},
-        {"DELETE", MAPS "?resourceVersion=5&resourceVersionMatch=Exact"},
-        {"PATCH", MAPS "/m", MERGE, "{\"data\":{\"a\":\"1\",\"a\":\"2\"}}",
-         "duplicate field \"data.a\""},
-        {"GET", MAPS "/m?export=true", .warning = TOLERATED "the option export"},
-        {"POST", MAPS "?dryRun=", NULL, "{}", TOLERATED "an empty dryRun"},
-        {"DELETE", MAPS "/m?gracePeriodSeconds=", .warning = TOLERATED "an empty gracePeriod"},
-        {"DELETE", MAPS "/m", NULL, "{\"kind\":\"ConfigMap\"}", TOLERATED "the body of a deletion"},
-        {"DELETE", MAPS "/m?dryRun=All", NULL, "{}", "Kubernetes ignores dryRun"}};
+    } rows[] = {{"POST", MAPS, NULL, "{\"data\":{\"a\":\"\xff\"},\"binaryData\":{\"b\":[1,255]}}"},
+                {"POST", MAPS, NULL,
+                 "{\"metadata\":{\"creationTimestamp\":\"2020-01-01T00:00:00,5Z\"}}"},
+                {"DELETE", MAPS "/m", "application/yaml", "gracePeriodSeconds: 1"},
+                {"DELETE", MAPS "?resourceVersion=5&resourceVersionMatch=Exact"},
+                {"PATCH", MAPS "/m", MERGE, "{\"data\":{\"a\":\"1\",\"a\":\"2\"}}",
+                 "duplicate field \"data.a\""},
+                {"DELETE", MAPS "/m?dryRun=All", NULL, "{}", "Kubernetes ignores dryRun"}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         asked_t asked = {0};
         translated_t out;
@@ -375,5 +371,28 @@ Test(translate, unusual_requests_pass_as_in_kubernetes_or_with_a_warning)
     cr_assert_null(ask(&asked, "DELETE", MAPS "/m?orphanDependents=false", NULL, "", &out));
     cr_expect(out.may_be_pending);
     arena_done(&asked.arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(translate, options_that_kubernetes_refuses_are_refused)
+{
+    static const struct {
+        const char *method, *path, *body;
+        int code;
+    } rows[] = {{"GET", MAPS "/m?export=true", "", 400},
+                {"POST", MAPS "?dryRun=", "{}", 422},
+                {"DELETE", MAPS "/m?gracePeriodSeconds=", "", 400},
+                {"DELETE", MAPS "/m?propagationPolicy=", "", 422},
+                {"DELETE", MAPS "/m", "{\"propagationPolicy\":\"\"}", 422},
+                {"DELETE", MAPS "/m", "{\"dryRun\":[\"\"]}", 422},
+                {"DELETE", MAPS "/m", "{\"kind\":\"ConfigMap\"}", 400}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        asked_t asked = {};
+        translated_t out;
+        const Meta__Status *status =
+            ask(&asked, rows[i].method, rows[i].path, nullptr, rows[i].body, &out);
+        cr_expect_eq(status ? status->code : 0, rows[i].code, "row %zu", i);
+        arena_done(&asked.arena);
+    }
     ASSERT_NO_LEAKS();
 }

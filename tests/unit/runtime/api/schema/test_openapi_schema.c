@@ -30,8 +30,8 @@ static const char SCHEMA[] =
 
 static void validate(const openapi_t *schema, const node_t *object, const node_t *old,
                      field_errors_t *errors) {
-    openapi_validate_rules(schema, object, old,
-                           openapi_validate_values(schema, object, old, errors), errors,
+    openapi_validate_values(schema, object, old, errors);
+    openapi_validate_rules(schema, object, old, openapi_allows_rules(errors, 0), errors,
                            &(field_errors_t){.arena = errors->arena});
 }
 
@@ -462,11 +462,11 @@ static const char LIST_BY_ID[] =
     "'maxItems':2,'items':{'type':'object','properties':{'id':{'type':'integer'},"
     "'n':{'type':'integer'}}}}";
 
-Test(openapi_schema, takes_what_kubernetes_takes_and_warns_of_what_it_has_once_taken)
+Test(openapi_schema, takes_what_kubernetes_takes_and_keeps_strict_errors_apart)
 {
     static const struct {
         const char *now, *old;
-        size_t errors, warnings;
+        size_t errors, strict;
     } rows[] = {
         {"{'period':'1d12h','host':'a.example.com','sevens':[null]}"},
         {"{'period':'36 hours','inner':{'apiVersion':'v1','kind':'Pod'}}"},
@@ -492,12 +492,12 @@ Test(openapi_schema, takes_what_kubernetes_takes_and_warns_of_what_it_has_once_t
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         node_t *now = tree_of(&a, rows[i].now);
         const node_t *old = rows[i].old ? tree_of(&a, rows[i].old) : NULL;
-        field_errors_t errors = {.arena = &a}, warnings = {.arena = &a};
+        field_errors_t errors = {.arena = &a}, found = {.arena = &a};
         openapi_default(&a, schema, now);
         validate(schema, now, old, &errors);
-        openapi_warn(schema, now, old, &warnings);
+        openapi_check_strictly(schema, now, old, &found);
         cr_expect_eq(errors.len, rows[i].errors, "%zu: %zu", i, errors.len);
-        cr_expect_eq(warnings.len, rows[i].warnings, "%zu: %zu", i, warnings.len);
+        cr_expect_eq(found.len, rows[i].strict, "%zu: %zu", i, found.len);
     }
     arena_done(&a);
     ASSERT_NO_LEAKS();

@@ -1,6 +1,5 @@
-// What Kubernetes refuses in a custom object, and released versions of Troupe have accepted: most
-// formats, the kind and metadata of embedded objects, and a schema for kind, apiVersion or
-// metadata. It stays accepted, with a warning.
+// The strict checks (strict.h) of a custom object: most formats, the kind and metadata of embedded
+// objects, and a schema for kind, apiVersion or metadata.
 #include "runtime/api/cel/cel_net.h"
 #include "runtime/api/cel/formats.h"
 #include "runtime/api/check.h"
@@ -55,17 +54,27 @@ static void check_form(field_errors_t *e, const openapi_form_t *form, const node
                        const path_t *path) {
     budget_spend(v->text_len / 4);
     if (!(form->pattern ? pattern_is_in(form->pattern, v->text) : form->holds(v->text)))
-        tell_invalid(e, path, v->text, arena_printf(e->arena, "must be of type %s", form->name));
+        openapi_tell_type(e, path, form->name, v->text);
+}
+
+static void check_kind(field_errors_t *e, const path_t *path, const char *kind) {
+    if (!*kind) return tell_required(e, path, nullptr);
+    const rule_errors_t faults = rule_dns1035_label(e->arena, lower_text(e->arena, kind));
+    text_t detail = {.arena = e->arena};
+    for (size_t i = 0; i < faults.len; i++) text_addf(&detail, "%s%s", i ? "," : "", faults.at[i]);
+    if (faults.len)
+        tell_invalid(e, path, kind,
+                     arena_printf(e->arena, "may have mixed case, but should otherwise match: %s",
+                                  text_str(&detail)));
 }
 
 static void check_embedded(field_errors_t *e, const node_t *v, const path_t *path) {
     const char *version = or_empty(node_get_str(v, "apiVersion"));
     if (!*version) tell_required(e, PATH(path, "apiVersion"), NULL);
     if (strchr(version, '/') != strrchr(version, '/'))
-        tell_invalid(e, PATH(path, "apiVersion"), version, "must have at most one slash");
-    check_required_rule(e, PATH(path, "kind"),
-                        lower_text(e->arena, or_empty(node_get_str(v, "kind"))),
-                        rule_dns1035_label);
+        tell_invalid(e, PATH(path, "apiVersion"), version,
+                     arena_printf(e->arena, "unexpected GroupVersion string: %s", version));
+    check_kind(e, PATH(path, "kind"), or_empty(node_get_str(v, "kind")));
     const node_t *meta = node_get(v, "metadata"), *labels = node_get(meta, "labels");
     const char *name = node_get_str(meta, "name"), *space = node_get_str(meta, "namespace");
     const path_t *at = PATH(path, "metadata");
@@ -80,8 +89,8 @@ static void check_embedded(field_errors_t *e, const node_t *v, const path_t *pat
 
 static void walk(field_errors_t *e, const openapi_t *s, const node_t *v, const node_t *old,
                  const path_t *path) {
-    if (!s || !s->has_warnings || (old && node_equal(v, old))) return;
-    if (v->type == NODE_STRING && s->warned_form) check_form(e, s->warned_form, v, path);
+    if (!s || !s->has_strict_checks || (old && node_equal(v, old))) return;
+    if (v->type == NODE_STRING && s->strict_form) check_form(e, s->strict_form, v, path);
     if (v->type != NODE_LIST && v->type != NODE_MAP) return;
     if (v->type == NODE_MAP && s->is_embedded && path) {
         check_embedded(e, v, path);
@@ -97,8 +106,8 @@ static void walk(field_errors_t *e, const openapi_t *s, const node_t *v, const n
     }
 }
 
-void openapi_warn(const openapi_t *schema, const node_t *object, const node_t *old,
-                  field_errors_t *tolerated) {
-    openapi_check_typed_meta(tolerated, schema, object, old, ROOT);
-    walk(tolerated, schema, object, old, ROOT);
+void openapi_check_strictly(const openapi_t *schema, const node_t *object, const node_t *old,
+                            field_errors_t *errors) {
+    openapi_check_typed_meta(errors, schema, object, old, ROOT);
+    walk(errors, schema, object, old, ROOT);
 }
