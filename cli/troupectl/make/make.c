@@ -119,9 +119,11 @@ Apps__Deployment *make_deployment(arena_t *arena, const char *name, const char *
     for (size_t i = 0; i < meta->n_labels; i++)
         object_set_label(arena, &template->base, meta->labels[i]->key, meta->labels[i]->value);
     bool by_name = streq(label_key, "run");
+    flags_t flags = *o;
+    flags.command |= !by_name; // as in kubectl, only `run` takes its words for arguments
     template->spec =
         make_pod_spec(arena, by_name || is_empty(o->image) ? name : container_name(arena, o->image),
-                      o, args, why);
+                      &flags, args, why);
     if (!template->spec) return NULL;
     d->spec = MAKE(Apps__DeploymentSpec, apps__deployment_spec__descriptor);
     d->spec->has_replicas = true;

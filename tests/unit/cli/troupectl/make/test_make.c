@@ -121,3 +121,19 @@ Test(make, a_service_has_the_protocols_of_its_ports)
     }
     ASSERT_NO_LEAKS();
 }
+
+Test(make, the_words_of_create_deployment_are_the_command_and_those_of_run_are_arguments)
+{
+    arena_t arena = {};
+    why_t why;
+    const flags_t o = {.image = "i"};
+    const words_t words = {.at = (const char *[]){"false"}, .len = 1};
+    const Core__Container *created =
+        make_deployment(&arena, "x", "app", &o, &words, &why)->spec->template_->spec->containers[0];
+    const Core__Container *run =
+        make_deployment(&arena, "x", "run", &o, &words, &why)->spec->template_->spec->containers[0];
+    cr_expect(created->n_command == 1 && !created->n_args);
+    cr_expect(run->n_args == 1 && !run->n_command);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
