@@ -192,6 +192,19 @@ static err_t broken_object(failure_t *ret_failure, const char *text) {
     return ERR_MALFORMED;
 }
 
+static err_t check_known(ctl_t *ctl, const kind_t *k, ProtobufCBinaryData raw,
+                         failure_t *ret_failure) {
+    if (!ctl->writes_back ||
+        !unknown_fields_exist(&ctl->arena, k->type, (bytes_t){raw.data, raw.len}))
+        return ERR_OK;
+    *ret_failure = (failure_t){.err = ERR_UNSUPPORTED};
+    snprintf(ret_failure->message, sizeof ret_failure->message,
+             "the %s has fields of a newer version of Troupe, which this troupectl would drop; "
+             "upgrade troupectl",
+             k->name);
+    return ERR_UNSUPPORTED;
+}
+
 ProtobufCMessage *ctl_unpack(ctl_t *ctl, const kind_t *k, const Api__Object *object,
                              failure_t *ret_failure) {
     void *obj = NULL;
@@ -219,7 +232,7 @@ err_t ctl_get_part(ctl_t *ctl, const char *subresource, const kind_t **k, const 
         object && subresource ? kind_by_api_version(object->api_version, object->kind) : NULL;
     if (got) *k = got;
     *ret_obj = ctl_unpack(ctl, *k, object, ret_failure);
-    return *ret_obj ? ERR_OK : ret_failure->err;
+    return *ret_obj ? check_known(ctl, *k, object->raw, ret_failure) : ret_failure->err;
 }
 
 err_t ctl_get(ctl_t *ctl, const kind_t *k, const char *ns, const char *name,
@@ -241,6 +254,7 @@ err_t ctl_list_page(ctl_t *ctl, const kind_t *k, const char *ns, Api__List *list
     for (size_t i = 0; i < reply->n_items; i++) {
         void *obj;
         why_t why;
+        if (check_known(ctl, k, reply->items[i], ret_failure)) return ret_failure->err;
         err = msg_unpack_stored(&ctl->arena, k->type, (bytes_t){reply->items[i].data, reply->items[i].len},
                          &obj, &why);
         if (err) {

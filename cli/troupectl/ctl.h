@@ -18,6 +18,7 @@ typedef struct {
     size_t documents_printed;   // in YAML, "---" stands between them
     VEC(const char *) warnings; // of the server, each printed once
     const scheme_t *scheme;     // custom kinds that a server told of; NULL: not asked yet
+    bool writes_back; // the verb sends objects again, so reading one with unknown fields fails
 } ctl_t;
 
 // A verb: a row in the table of main.c, a file cmd_x.c with its function. Returns the exit code.

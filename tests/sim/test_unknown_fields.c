@@ -201,3 +201,15 @@ Test(unknown_fields, they_go_with_a_removed_part_and_that_is_reported)
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
+
+Test(unknown_fields, a_client_can_tell_that_it_would_drop_one)
+{
+    arena_t arena = {};
+    ProtobufCMessage *map = msg_new(&arena, &core__config_map__descriptor);
+    object_set_label(&arena, map, "a", "b");
+    cr_expect_not(unknown_fields_exist(&arena, map->descriptor, msg_pack(&arena, map)));
+    add_unknown(&arena, &object_meta(&arena, map)->base, "later");
+    cr_expect(unknown_fields_exist(&arena, map->descriptor, msg_pack(&arena, map)));
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}

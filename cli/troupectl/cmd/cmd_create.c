@@ -21,7 +21,12 @@ static err_t put_new(ctl_t *ctl, const wanted_t *w, ProtobufCMessage **ret, fail
     return ctl_create(ctl, w->kind, w->ns, w->obj, ret, failure);
 }
 
+// The file may be this program's print of the object. The update reports a missing one, and needs
+// no right to read.
 static err_t put_whole(ctl_t *ctl, const wanted_t *w, ProtobufCMessage **ret, failure_t *failure) {
+    ctl->writes_back = true;
+    const char *name = or_empty(object_meta_read(w->obj)->name);
+    if (ctl_get(ctl, w->kind, w->ns, name, ret, failure) == ERR_UNSUPPORTED) return ERR_UNSUPPORTED;
     return ctl_update(ctl, w->kind, w->ns, w->obj, "", ret, failure);
 }
 

@@ -108,6 +108,7 @@ int cmd_edit(ctl_t *ctl) {
     edit_t e = {.file = EDIT_FILE, .shown = TEXT_HEAP};
     failure_t failure;
     if (!target_parse_one(ctl, 0, &e.target)) return EXIT_FAILED;
+    ctl->writes_back = true;
     if (ctl_get(ctl, e.target.kind, e.target.ns, e.target.name, &e.obj, &failure))
         return refuse_failure(&failure);
     object_meta(&ctl->arena, e.obj)->n_managedfields = 0; // not shown, and not changed

@@ -132,6 +132,7 @@ static int reconcile(ctl_t *ctl, const wanted_t *w) {
     failure_t failure;
     reconcile_rules_t rules, wanted_rules;
     reconcile_binding_t binding, wanted_binding;
+    ctl->writes_back = true;
     err_t err = ctl_get(ctl, w->kind, w->ns, object_meta_read(w->obj)->name, &live, &failure);
     if (err == ERR_NOT_FOUND) {
         err = ctl_create(ctl, w->kind, w->ns, w->obj, &done, &failure);

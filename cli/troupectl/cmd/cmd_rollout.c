@@ -290,6 +290,7 @@ int cmd_rollout(ctl_t *ctl) {
     const char *what = ctl->words.at[0];
     for (size_t i = 0; i < LENGTH_OF(actions); i++) {
         if (!streq(what, actions[i].name)) continue;
+        ctl->writes_back = actions[i].run == rollout_undo;
         ctl->o.all = !ctl->o.selector; // a type alone means all of it
         return ctl_each(ctl, 1, run_action, (void *)&actions[i], NULL);
     }

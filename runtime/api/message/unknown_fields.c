@@ -102,3 +102,10 @@ void *unknown_fields_restore(arena_t *arena, ProtobufCMessage *changed,
     if (!restore(arena, copy, before)) *ret_has_dropped = true;
     return copy;
 }
+
+bool unknown_fields_exist(arena_t *arena, const ProtobufCMessageDescriptor *type, bytes_t packed) {
+    void *known, *whole;
+    return !msg_unpack_stored(arena, type, packed, &known, nullptr) &&
+           !msg_unpack_whole(arena, type, packed, &whole, nullptr) &&
+           msg_pack(arena, known).len != msg_pack(arena, whole).len;
+}

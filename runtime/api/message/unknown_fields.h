@@ -22,3 +22,6 @@ err_t msg_unpack_whole(arena_t *arena, const ProtobufCMessageDescriptor *type, b
 // *ret_has_dropped is set.
 void *unknown_fields_restore(arena_t *arena, ProtobufCMessage *changed,
                              const ProtobufCMessage *before, bool *ret_has_dropped) MUST_USE;
+
+// Returns whether a stored object has fields that this program does not know.
+bool unknown_fields_exist(arena_t *arena, const ProtobufCMessageDescriptor *type, bytes_t packed);
