@@ -34,7 +34,8 @@ typedef struct {
 } reader_t;
 
 enum {
-    UNPACK_FLOOR_BYTES = 64 * 1024, // small messages may be mostly structure
+    // Small messages may be mostly structure, as a pod with 2,000 volumes and 1,000 containers.
+    UNPACK_FLOOR_BYTES = 1 << 20,
     SCHEMA_FACTOR_MAX = 64, // a field in the schema of a custom kind has 15 bytes, and takes 700
     // The API server has less than this for all the work on a request that stores an object.
     STORED_BYTES_MAX = 256 << 20,

@@ -336,6 +336,33 @@ Test(msg, a_message_given_twice_is_both_together)
     ASSERT_NO_LEAKS();
 }
 
+Test(msg, a_pod_with_as_many_volumes_and_containers_as_a_node_takes_is_unpacked)
+{
+    arena_t a = {};
+    Core__PodSpec *spec = msg_new(&a, &core__pod_spec__descriptor);
+    spec->volumes = ARENA_ARRAY(&a, Core__Volume *, 2000);
+    spec->containers = ARENA_ARRAY(&a, Core__Container *, 1000);
+    while (spec->n_volumes < 2000) {
+        Core__Volume *volume = msg_new(&a, &core__volume__descriptor);
+        volume->name = arena_printf(&a, "%zx", spec->n_volumes);
+        volume->volumesource = msg_new(&a, &core__volume_source__descriptor);
+        volume->volumesource->emptydir = msg_new(&a, &core__empty_dir_volume_source__descriptor);
+        spec->volumes[spec->n_volumes++] = volume;
+    }
+    while (spec->n_containers < 1000) {
+        Core__Container *c = msg_new(&a, &core__container__descriptor);
+        c->name = arena_printf(&a, "%zx", spec->n_containers);
+        c->image = "i";
+        spec->containers[spec->n_containers++] = c;
+    }
+    void *ret;
+    why_t why = {};
+    cr_expect_eq(msg_unpack(&a, spec->base.descriptor, msg_pack(&a, &spec->base), &ret, &why),
+                 ERR_OK, "%s", why.text);
+    arena_done(&a);
+    ASSERT_NO_LEAKS();
+}
+
 Test(msg, many_tiny_elements_do_not_blow_up_memory)
 {
     // Empty containers: 2 bytes each on the wire, some 250 in memory.
@@ -348,7 +375,7 @@ Test(msg, many_tiny_elements_do_not_blow_up_memory)
     cr_assert_eq(msg_unpack(&a, &core__pod_spec__descriptor, (bytes_t){spec, 2 * COUNT}, &ret,
                             &why),
                  ERR_TOO_LARGE);
-    cr_assert_lt(a.used, (size_t)2 * COUNT * (MSG_ARENA_FACTOR_MAX + 1));
+    cr_assert_lt(a.used, (size_t)2 * COUNT * (MSG_ARENA_FACTOR_MAX + 1) + (1 << 20));
     free(spec);
     arena_done(&a);
     ASSERT_NO_LEAKS();
