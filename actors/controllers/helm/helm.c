@@ -13,6 +13,7 @@
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/api/tree/node_map.h"
 #include "runtime/base/str_list.h"
 #include "runtime/format/base64.h"
 #include "troupe/custom.pb-c.h"
@@ -21,12 +22,15 @@ extern char **environ;
 
 #define SETUP "setup" // the key for the definitions
 
-enum { JOBS, SECRETS, CONFIGMAPS, PODS };
+static constexpr int64_t MASTER_WAIT_MS = 1000;
+
+enum { JOBS, SECRETS, CONFIGMAPS, PODS, ENDPOINTS };
 static const follow_t follows[] = {
     [JOBS] = {"batch", "v1", "Job"},
     [SECRETS] = {"", "v1", "Secret", {helm_release_index}},
     [CONFIGMAPS] = {"", "v1", "ConfigMap", {helm_release_index}},
     [PODS] = {"", "v1", "Pod", {index_by_controller_uid}},
+    [ENDPOINTS] = {"", "v1", "Endpoints"},
     {0},
 };
 
@@ -42,13 +46,44 @@ static const kind_t *helm_kind_of(controller_t *c, helm_kind_t kind) {
 }
 
 // Returns NULL while the setting is off.
-static const char *image_of(controller_t *c) {
+static const Core__ConfigMap *settings_of(controller_t *c) {
     const record_t *r = informer_get(controller_cache(c, CONFIGMAPS), NETWORK_SETTINGS_NAMESPACE,
                                      NETWORK_SETTINGS_NAME);
-    const Core__ConfigMap *map = r ? RECORD_AS(Core__ConfigMap, r) : NULL;
+    return r ? RECORD_AS(Core__ConfigMap, r) : NULL;
+}
+
+static const char *image_of(controller_t *c) {
+    const Core__ConfigMap *map = settings_of(c);
     return map && network_settings_of(map).has_helm
                ? str_entry_find(map->data, map->n_data, HELM_IMAGE_KEY)
                : NULL;
+}
+
+// ---- the API's address in a Job -----------------------------------------------------------------
+// Returns "" if the Job uses the Service `kubernetes`.
+static const char *api_host_of(const record_t *job) {
+    const Core__Container *helm = RECORD_AS(Batch__Job, job)->spec->template_->spec->containers[0];
+    const Core__EnvVar *host = REPEATED_NAMED(helm, env, HELM_API_HOST);
+    return host ? or_empty(host->value) : "";
+}
+
+// With services=off, a chart with `bootstrap` may install the program that routes Services. Its Job
+// gets a master, and keeps it while that serves. Returns false if it needs one, and there is none.
+static bool choose_master(controller_t *c, const record_t *job, helm_chart_t *chart) {
+    const Core__ConfigMap *settings = settings_of(c);
+    if (!node_get_true(chart->spec, "bootstrap") || !settings ||
+        network_settings_of(settings).service_mode != SERVICE_MODE_OFF)
+        return true;
+    const record_t *r = informer_get(controller_cache(c, ENDPOINTS), "default", "kubernetes");
+    const Core__Endpoints *masters = r ? RECORD_AS(Core__Endpoints, r) : nullptr;
+    const Core__EndpointSubset *all = masters && masters->n_subsets ? masters->subsets[0] : nullptr;
+    if (!all || !all->n_addresses || !all->n_ports) return false;
+    chart->api_host = or_empty(all->addresses[0]->ip);
+    chart->api_port = all->ports[0]->port;
+    for (size_t i = 1; job && i < all->n_addresses; i++)
+        if (streq(or_empty(all->addresses[i]->ip), api_host_of(job)))
+            chart->api_host = all->addresses[i]->ip;
+    return true;
 }
 
 // ---- changes ------------------------------------------------------------------------------------
@@ -288,7 +323,8 @@ static bool is_same_job(controller_t *c, const record_t *r, const helm_job_t *wa
     return ((job_is_finished(job) && streq(hash, wanted->hash)) ||
             (!job_has_condition(job, "Complete") && streq(hash, wanted->job_hash))) &&
            (job_has_condition(job, "Complete") || streq(or_empty(helm->image), image)) &&
-           (!is_retrying || (helm->n_args && streq(helm->args[0], wanted->verb)));
+           (!is_retrying || (helm->n_args && streq(helm->args[0], wanted->verb) &&
+                             streq(api_host_of(r), or_empty(wanted->api_host))));
 }
 
 // A Helm that runs is not interrupted: its release would stay pending.
@@ -536,25 +572,26 @@ static void sync_release(controller_t *c, const char *key, const helm_found_t *f
     const bool was_server_side =
         may_force && release->last &&
         helm_revision_is_server_side(arena, stored_revision(c, stored_in, release->last));
-    const helm_chart_t input = {.namespace_name = meta->namespace_,
-                                .name = meta->name,
-                                .uid = meta->uid,
-                                .spec = spec,
-                                .config = config,
-                                .is_deleted = meta->deletiontimestamp,
-                                .is_new = release->is_new,
-                                .failed_inputs = release->inputs,
-                                .was_server_side = was_server_side,
-                                .image = image_of(c),
-                                .environment = (const char *const *)environ,
-                                .find = find_value,
-                                .is_service = is_service,
-                                .arg = &lookup};
+    helm_chart_t input = {.namespace_name = meta->namespace_,
+                          .name = meta->name,
+                          .uid = meta->uid,
+                          .spec = spec,
+                          .config = config,
+                          .is_deleted = meta->deletiontimestamp,
+                          .is_new = release->is_new,
+                          .failed_inputs = release->inputs,
+                          .was_server_side = was_server_side,
+                          .image = image_of(c),
+                          .environment = (const char *const *)environ,
+                          .find = find_value,
+                          .is_service = is_service,
+                          .arg = &lookup};
+    const record_t *job =
+        informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, helm_job_name(arena, key));
+    if (!choose_master(c, job, &input)) return controller_touch_after(c, key, MASTER_WAIT_MS);
     const helm_job_t wanted = helm_job_render(arena, &input);
     const char *done = or_empty(object_annotation(&chart->base, HELM_HASH_KEY));
     const char *own_image = node_get_str(input.spec, "jobImage");
-    const record_t *job =
-        informer_get(controller_cache(c, JOBS), HELM_NAMESPACE, helm_job_name(arena, key));
     // A Job for other values may have changed the release, even if it has failed.
     bool is_last = !job || streq(or_empty(object_annotation(job->object, HELM_HASH_KEY)), done);
     const ProtobufCMessage *unapproved = lookup.unapproved ? lookup.unapproved->object : NULL;

@@ -356,6 +356,11 @@ static helm_renderer_t render_command(arena_t *arena, const helm_chart_t *chart,
                          .label = label,
                          .is_for_hash = is_for_hash,
                          .is_install = label && !has_prefix(label, HELM_DUE)};
+    if (chart->api_host)
+        json_addf(&r.env,
+                  ",{'name':'" HELM_API_HOST "','value':'%s'},"
+                  "{'name':'KUBERNETES_SERVICE_PORT','value':'%d'}",
+                  chart->api_host, chart->api_port);
     add_word(&r, verb_of(&r));
     add_flag(&r, "--namespace", helm_inputs_target(chart->spec, chart->namespace_name));
     add_flag(&r, "--timeout", text_of(chart->spec, "timeout"));
@@ -404,6 +409,7 @@ helm_job_t helm_job_render(arena_t *arena, const helm_chart_t *chart) {
         .job_hash = job_hash,
         .is_repair = is_repair,
         .verb = verb_of(&r),
+        .api_host = chart->api_host,
         .job = json_printf(arena,
                            "{'metadata':%s,'spec':{'backoffLimit':%lld,'template':{'spec':%s}}}",
                            meta, (long long)count_retries(chart), pod_spec(&r, name)),

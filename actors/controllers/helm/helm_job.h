@@ -18,6 +18,7 @@
 #define HELM_NO_CONFIG  "none" // as that annotation: the user accepts an upgrade without one
 // On a HelmChart with a hash: the namespace of the release that the hash is about.
 #define HELM_TARGET_KEY "troupe.io/helm-target"
+#define HELM_API_HOST   "KUBERNETES_SERVICE_HOST"
 #define HELM_FINALIZER  "troupe.io/helm-uninstall"
 
 typedef struct {
@@ -28,6 +29,10 @@ typedef struct {
     const char *failed_inputs; // `inputs` of that release (helm_release.h)
     bool was_server_side;      // the last revision was applied on the server's side
     const char *image;
+    // A master, for a chart with `bootstrap` where Troupe routes no Service. NULL: the Job uses the
+    // Service `kubernetes`.
+    const char *api_host;
+    int32_t api_port;
     const char *const *environment; // the master's variables, which name its proxy; may be NULL
     // Returns a value of a Secret or ConfigMap beside the chart. Its `at` is NULL if there is none.
     // The key "" stands for all values of a ConfigMap.
@@ -42,6 +47,7 @@ typedef struct {
     const char *job_hash;     // on the Job. It differs from `hash` for a repair
     bool is_repair;           // helm_release.h
     const char *verb;         // Helm's first argument
+    const char *api_host;     // that of the chart
     const char *job, *secret; // JSON
 } helm_job_t;
 

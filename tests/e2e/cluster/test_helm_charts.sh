@@ -252,3 +252,10 @@ check "and so is a chart with a HelmChartConfig of that user" until_true 30 has_
 check "a chart of an administrator runs" until_true 90 has_values early '{}'
 check "the held charts have got no Job" prints_no_line 'helm-(own|planted)' ctl get jobs -n kube-system
 check "and no values" has_values hooked '{}'
+
+check "the routing of Services is left to a program that is not there yet" cluster m1 network podNetwork=none loadBalancer=off policies=off ingressAddress=none services=off
+has_no_route() { prints_no_line 10.96.0.1/32 on m1 iptables-save; }
+await 30 has_no_route
+chart network "$content, bootstrap: true" | ctl apply -f - > /dev/null
+check "a chart with bootstrap is installed all the same" until_true 90 has_values network '{}'
+cluster m1 network podNetwork=auto services=iptables > /dev/null

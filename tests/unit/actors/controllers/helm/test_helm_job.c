@@ -167,3 +167,25 @@ Test(helm_job, the_proxy_is_not_used_for_what_is_inside)
         cr_expect(rows[i][2] ? !!strstr(job, rows[i][2]) : !strstr(job, "PROXY"), "%s", job);
     }
 }
+
+Test(helm_job, a_master_replaces_the_service_of_the_api_and_starts_no_new_job)
+{
+    arena_t arena = {};
+    const helm_job_t usual = render(&arena, "{chart: c}", nullptr);
+    node_t *spec = node_new(&arena, NODE_MAP);
+    node_put(&arena, spec, "chart", node_str(&arena, "c"));
+    const helm_job_t direct = helm_job_render(&arena, &(helm_chart_t){.namespace_name = "a",
+                                                                      .name = "b",
+                                                                      .uid = "u",
+                                                                      .spec = spec,
+                                                                      .image = "helm",
+                                                                      .api_host = "192.0.2.1",
+                                                                      .api_port = 6443,
+                                                                      .find = find});
+    cr_expect(strstr(direct.job, "_HOST\",\"value\":\"192.0.2.1\"},{\"name\":\"KUBERNETES_SERVICE_"
+                                 "PORT\",\"value\":\"6443\"}"),
+              "%s", direct.job);
+    cr_expect_str_eq(direct.hash, usual.hash);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
