@@ -199,6 +199,13 @@ informer_t *controller_informer_of(controller_t *c, const kind_t *kind) {
     const kind_t *stored = kind_stored(kind);
     for (size_t i = 0; i < c->shell->followed.len; i++)
         if (c->shell->followed.at[i]->kind == stored) return c->shell->followed.at[i]->informer;
+    // The kind may be from before a change of its definition.
+    for (size_t i = 0; kind_is_custom(kind) && i < c->shell->followed.len; i++) {
+        const following_t *followed = c->shell->followed.at[i];
+        if (streq(followed->kind->plural, kind->plural) &&
+            streq(followed->kind->group, kind->group))
+            return followed->informer;
+    }
     return NULL;
 }
 
@@ -768,16 +775,27 @@ void controller_follow_all(controller_t *c, any_changed_fn changed, void *arg) {
                                   self->followed.at[i]);
 }
 
+// The cache keeps its objects: an owner must not seem to have lost its dependents. Subscribers get
+// each one again, with the new kind.
+static void follow_changed_kind(controllers_t *self, following_t *followed) {
+    const kind_t *was = followed->kind;
+    if (!kind_is_custom(was)) return;
+    const kind_t *served = scheme_by_plural(self->discovery.scheme, was->group, "", was->plural);
+    if (!served || kind_stored(served) == was || following_of(self, kind_stored(served))) return;
+    followed->kind = kind_stored(served);
+    informer_change_kind(followed->informer, self->me, followed->kind);
+    const records_t all = informer_all(followed->informer);
+    for (size_t i = 0; i < all.len; i++) on_any_change(followed, all.at[i], all.at[i]);
+}
+
 static void on_kinds(actor_t *me, const message_t *msg, const void *body) {
     controllers_t *self = actor_state(me);
     if (msg->tag == TAG_WRITE) return on_list_reply(me, msg, body);
+    const size_t changes = self->discovery.former.len;
     discovery_handle(&self->discovery, me, msg, body);
-    if (self->discovery.outdated && self->any.len) {
-        actor_exit(me, arena_printf(actor_arena(me), "restart for the changed definition of %s",
-                                    self->discovery.outdated->name));
-        return;
-    }
     if (!self->discovery.has_new_kinds || !self->any.len) return;
+    for (size_t i = 0; self->discovery.former.len > changes && i < self->followed.len; i++)
+        follow_changed_kind(self, self->followed.at[i]);
     size_t first = self->followed.len;
     follow_others(self);
     for (size_t i = first; i < self->followed.len; i++) {

@@ -19,6 +19,8 @@ void discovery_refresh(discovery_t *d, actor_t *me) { ask(d, me); }
 
 void discovery_done(discovery_t *d) {
     scheme_unref(&d->scheme);
+    for (size_t i = 0; i < d->former.len; i++) scheme_unref(&d->former.at[i]);
+    vec_done(&d->former);
     kinds_reply_done(&d->told);
 }
 
@@ -44,12 +46,19 @@ static bool is_outdated(const kind_t *k, const kinds_reply_t *all) {
     return has_other_version;
 }
 
-static const kind_t *find_outdated(const discovery_t *d) {
+// Returns the scheme without all versions of the kinds that have an outdated one; *returned*.
+static const scheme_t *without_outdated(const discovery_t *d) {
+    const scheme_t *rest = scheme_ref(d->scheme), *less;
     const kind_t *k;
-    for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++)
-        if (kind_is_custom(k) && !(k->strategy & STRATEGY_UNSERVED) && is_outdated(k, &d->told))
-            return k;
-    return NULL;
+    why_t why;
+    for (size_t i = 0; (k = scheme_at(d->scheme, i)); i++) {
+        if (!kind_is_custom(k) || (k->strategy & STRATEGY_UNSERVED) || !is_outdated(k, &d->told) ||
+            scheme_set(rest, k->group, k->plural, nullptr, 0, &less, &why))
+            continue;
+        scheme_unref(&rest);
+        rest = less;
+    }
+    return rest;
 }
 
 // A definition that cannot be is an API server's mistake: the kinds stay as they are.
@@ -61,12 +70,13 @@ static void learn(discovery_t *d, actor_t *me, const Api__Kinds *answer) {
         return;
     }
     if (!d->told.is_changed) return;
-    d->outdated = find_outdated(d);
-    if (kinds_reply_scheme(&d->told, d->scheme, &more, &why)) {
+    CLEANUP(scheme_unref) const scheme_t *base = without_outdated(d);
+    if (kinds_reply_scheme(&d->told, base, &more, &why)) {
         log_warn("discovery", "the API server's kinds are not taken: %s", why.text);
         return;
     }
     d->has_new_kinds = more != d->scheme;
+    if (base != d->scheme) vec_push(&d->former, scheme_ref(d->scheme));
     scheme_unref(&d->scheme);
     d->scheme = more;
 }

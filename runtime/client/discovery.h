@@ -6,6 +6,7 @@
 //     anywhere:              scheme_by_plural(self->discovery.scheme, …)
 #pragma once
 #include "runtime/actor/kit.h"
+#include "runtime/base/vec.h"
 #include "runtime/client/kinds_reply.h"
 
 enum { DISCOVERY_INTERVAL_MS = 30 * 1000, DISCOVERY_RETRY_MS = 1000 };
@@ -15,9 +16,9 @@ typedef struct {
     kinds_reply_t told;
     uint64_t tag;       // of its ask and timer: its own within the actor
     bool has_new_kinds; // since discovery_handle was called last
-    // A version in `scheme` that its definition has changed or removed since; NULL: none. Kinds
-    // are only added, because the actor points to them. It gets a new scheme by a restart.
-    const kind_t *outdated;
+    // The schemes from before a definition changed or removed a version; one reference each. The
+    // actor may still point to their kinds.
+    VEC(const scheme_t *) former;
 } discovery_t;
 
 void discovery_start(discovery_t *d, actor_t *me, uint64_t tag);

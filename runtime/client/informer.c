@@ -434,6 +434,12 @@ void informer_refresh(informer_t *inf, actor_t *me) {
     open_watch(inf, me);
 }
 
+void informer_change_kind(informer_t *inf, actor_t *me, const kind_t *kind) {
+    assert(kind->type == inf->spec.kind->type);
+    inf->spec.kind = kind;
+    informer_refresh(inf, me);
+}
+
 // While no master is reachable, their disks may be set back to a snapshot. The store then gives the
 // same revisions to other changes, so a worker cannot resume. A master restarts with its store.
 static bool may_miss_rollback(const informer_t *inf, actor_t *me) {

@@ -72,6 +72,8 @@ void informer_start(informer_t *inf, actor_t *me); // opens the watch
 // Watches anew where it is, and hears how far the store is now: for a cache that must reach a
 // revision of which its kind, being idle, hears only by the next mark.
 void informer_refresh(informer_t *inf, actor_t *me);
+// Goes on with another version of its custom kind. The records stay.
+void informer_change_kind(informer_t *inf, actor_t *me, const kind_t *kind);
 void informer_stop(informer_t *inf, actor_t *me); // closes it; the records stay
 // True: it was this informer's message (or timer).
 bool informer_handle(informer_t *inf, actor_t *me, const message_t *msg, const void *body);

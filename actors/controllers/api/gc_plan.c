@@ -151,7 +151,7 @@ void gc_graph_change(gc_graph_t *g, const kind_t *kind, const record_t *was, con
     const char *uid = is ? is->uid : was->uid;
     if (!*uid) return;
     gc_node_t *n = node_of(g, uid);
-    if (n->record && is && is_alike(n->record, is)) { // nearly every change
+    if (n->record && is && n->kind == kind && is_alike(n->record, is)) { // nearly every change
         record_unref(&n->record);
         n->record = record_ref(is);
         return;

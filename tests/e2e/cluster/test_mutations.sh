@@ -46,17 +46,16 @@ findings() { cat "$WORK/m1/data/troupe.log" "$WORK/observed.log" | grep -m1 -A15
 has_no_finding() { local found; found=$(findings); echo "$found"; [ -z "$found" ]; }
 processes() { on m1 pgrep -f '/troupe up |^troupe actor-process' | xargs; }
 started=$(processes)
-# The controllers restart on purpose when a definition changes its names, scope or scale.
-has_no_other_restart() {
+has_no_restart() {
     local restarts
     restarts=$(ctl get actors -o 'jsonpath={.items[*].status.restarts}') || return
     grep -a ': ended: ' "$WORK/m1/data/troupe.log"
-    [ "$(xargs -n1 <<< "$restarts" | awk '{ sum += $1 } END { print sum }')" = "$(grep -ac 'controllers/m1: ended: restart for the changed definition' "$WORK/m1/data/troupe.log")" ]
+    [ "$(xargs -n1 <<< "$restarts" | awk '{ sum += $1 } END { print sum }')" = 0 ]
 }
 is_unharmed() { # AFTER WHAT; ends the lab if not, since a stored object would end the process again and again
     check "$1: no sanitizer has a finding" has_no_finding
     check_same "$1: no process has ended" "$started" "$(processes)"
-    check "$1: no actor was restarted" has_no_other_restart
+    check "$1: no actor was restarted" has_no_restart
     [ "$FAILURES" = 0 ] || exit 1
 }
 
