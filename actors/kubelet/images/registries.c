@@ -75,6 +75,7 @@ typedef struct {
     why_t *why;
     err_t err;
     text_t notes;
+    bool is_lenient; // a key without an effect only gives a note
 } registries_checker_t;
 
 static void note(registries_checker_t *c, const node_t *at, const char *text) {
@@ -87,6 +88,13 @@ static void fail(registries_checker_t *c, const node_t *at, const char *text) {
                               "%s%s%s", or_empty(at->key), at->key ? ": " : "", text);
 }
 
+static void reject(registries_checker_t *c, const node_t *at, const char *text) {
+    if (c->is_lenient)
+        note(c, at, text);
+    else
+        fail(c, at, text);
+}
+
 // `keys` are separated by spaces; NULL: the keys are hosts. Returns NULL for an empty value.
 static const node_t *check_map(registries_checker_t *c, const node_t *map, const char *keys) {
     if (!map || map->type == NODE_NULL) return NULL;
@@ -97,11 +105,12 @@ static const node_t *check_map(registries_checker_t *c, const node_t *map, const
     for (const node_t *n = map->first; n; n = n->next) {
         bool is_lower = !strpbrk(n->key, "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
         if (keys && (!is_lower || !kind_has_word(keys, n->key)))
-            note(c, n, arena_printf(c->arena, "this key has no effect; known are %s", keys));
+            reject(c, n, arena_printf(c->arena, "this key has no effect; known are %s", keys));
         if (!keys && !streq(n->key, "*") && !is_host(n->key))
-            note(c, n,
-                 "this key has no effect; it must be a host such as registry.example.com:5000, or "
-                 "\"*\"");
+            reject(
+                c, n,
+                "this key has no effect; it must be a host such as registry.example.com:5000, or "
+                "\"*\"");
     }
     return map;
 }
@@ -125,9 +134,9 @@ static void check_mirror(registries_checker_t *c, const node_t *mirror) {
     if (rules->type != NODE_MAP)
         fail(c, rules, "must be a map");
     else if (rules->first && !prefix_of(c->arena, rules))
-        note(c, rules,
-             "these rules have no effect, so the mirror is asked for the unchanged names. Only a "
-             "prefix can be added, by the one rule \"(.*)\": \"PREFIX/$1\"");
+        fail(c, rules,
+             "containerd cannot apply these rules. Only a prefix can be added, by the one rule "
+             "\"(.*)\": \"PREFIX/$1\"");
 }
 
 static void check_config(registries_checker_t *c, const node_t *config) {
@@ -158,12 +167,14 @@ err_t registries_parse(arena_t *arena, const char *file, const char *text, regis
     if (first_in(node_get(root, "auths")))
         note(&c, node_get(root, "auths"),
              "this key has no effect, as in k3s; use configs.HOST.auth");
-    registries_t r = {check_map(&c, node_get(root, "mirrors"), NULL),
-                      check_map(&c, node_get(root, "configs"), NULL),
-                      check_map(&c, node_get(root, "proxy"), "http https no_proxy")};
+    registries_t r = {.mirrors = check_map(&c, node_get(root, "mirrors"), NULL),
+                      .proxy = check_map(&c, node_get(root, "proxy"), "http https no_proxy")};
     for (const node_t *n = first_in(r.mirrors); n; n = n->next) check_mirror(&c, n);
-    for (const node_t *n = first_in(r.configs); n; n = n->next) check_config(&c, n);
     check_texts(&c, r.proxy, "http https no_proxy");
+    // Those keys choose what is pulled, and from where. Without a credential or a CA, a pull fails.
+    c.is_lenient = true;
+    r.configs = check_map(&c, node_get(root, "configs"), NULL);
+    for (const node_t *n = first_in(r.configs); n; n = n->next) check_config(&c, n);
     r.notes = c.notes.at;
     if (!c.err) *ret = r;
     return c.err;

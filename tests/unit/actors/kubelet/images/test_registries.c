@@ -76,11 +76,9 @@ Test(registries, a_file_of_k3s_becomes_the_configuration_of_containerd)
 Test(registries, parts_without_an_effect_give_notes)
 {
     static const char *const rows[][2] = {
-        {"mirror: {}", "r.yaml:1: mirror: this key has no effect"},
         {"auths: {a: {username: b}}", "r.yaml:1: auths: this key has no effect"},
         {"configs:\n  a: {auth: {email: b}}", "r.yaml:2: email: this key has no effect"},
-        {"mirrors: {a: {rewrite: {'^x/(.*)': y/$1}}}", "r.yaml:1: rewrite: these rules have no"},
-        {"mirrors:\n  https://a.test: {}", "r.yaml:2: https://a.test: this key has no effect"},
+        {"configs:\n  https://a.test: {}", "r.yaml:2: https://a.test: this key has no effect"},
         {"configs: {}\nauths: {}", ""},
         {"configs: {a: {tls: {insecure_skip_verify: null}}}", ""},
     };
@@ -92,13 +90,29 @@ Test(registries, parts_without_an_effect_give_notes)
     }
 }
 
+Test(registries, a_part_that_would_choose_another_image_is_refused_if_it_has_no_effect)
+{
+    static const char *const rows[][2] = {
+        {"mirrors: {a: {rewrite: {'^x/(.*)': y/$1}}}", "r.yaml:1: rewrite: containerd cannot"},
+        {"mirrors: {a: {rewrites: {}}}", "r.yaml:1: rewrites: this key has no effect"},
+        {"mirror: {}", "r.yaml:1: mirror: this key has no effect"},
+        {"mirrors:\n  https://a.test: {}", "r.yaml:2: https://a.test: this key has no effect"},
+    };
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        arena_t arena CLEANUP(arena_done) = {};
+        registries_t r;
+        why_t why = {};
+        cr_expect_eq(registries_parse(&arena, "r.yaml", rows[i][0], &r, &why), ERR_INVALID);
+        cr_expect(has_prefix(why.text, rows[i][1]), "%s", why.text);
+    }
+}
+
 Test(registries, only_a_host_becomes_the_name_of_a_folder)
 {
     arena_t arena CLEANUP(arena_done) = {0};
     registries_t r;
-    cr_assert_eq(registries_parse(&arena, "r.yaml",
-                                  "mirrors: {..: {}, a/b: {}}\nconfigs: {'https://c/': {}}", &r,
-                                  NULL),
+    cr_assert_eq(registries_parse(&arena, "r.yaml", "configs: {..: {}, a/b: {}, 'https://c/': {}}",
+                                  &r, NULL),
                  ERR_OK);
     cr_expect_null(registries_names(&arena, &r)[1]);
 }
