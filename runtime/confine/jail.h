@@ -49,8 +49,8 @@ bool jail_disk_is_for_root(const struct statfs *disk);
 // Makes missing folders, and gives them to the user. It follows no link below a folder.
 // ERR_UNSUPPORTED: a folder has a link that would not work in the jail, or another user owns it.
 err_t jail_adopt(jail_t *jail, why_t *why) MUST_USE;
-// The process must have one thread. After ERR_UNSUPPORTED it is still root and can go on; after
-// another error it must exit.
+// The process must have one thread. It must exit after an error. ERR_UNSUPPORTED: the machine
+// allows no jail.
 err_t jail_enter(const jail_t *jail, why_t *why) MUST_USE;
 
 // Gives back a folder whose owner was changed. Fails if the process must start again to get another

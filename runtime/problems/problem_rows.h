@@ -281,9 +281,6 @@ PROBLEM_ROW(WOULD_NOT_START, "WouldNotStart", WARNING, "node",
 PROBLEM_ROW(FOLDER_REPLACED, "FolderReplaced", ERROR, "node",
             "a folder of the store or of the keys was moved or replaced while Troupe runs",
             "Put it back before the next start.")
-PROBLEM_ROW(PROCESS_KEEPS_ROOT, "ProcessKeepsRoot", WARNING, "node",
-            "a process of Troupe runs as root, because it cannot be confined",
-            "Remove that cause, and restart Troupe.")
 PROBLEM_ROW(MANIFESTS_FAILED, "ManifestsFailed", WARNING, "node",
             "the folder of manifests is not applied in full: {cause}",
             "Troupe applies it again after each change.")

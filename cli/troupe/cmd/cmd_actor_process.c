@@ -391,7 +391,10 @@ static err_t prepare(const child_options_t *o, arena_t *arena, topology_t *t,
     if (!e) shared_settings_publish(t, ret_of);
     if (!e) e = open_signals(ret_signal_fd, why);
     if (!e && t->machines && access(t->machines, F_OK)) e = why_errno(why, errno, "%s", t->machines);
-    return e ? e : confinement_enter(arena, t, ret_of, o->verb, why);
+    if (e) return e;
+    e = confinement_enter(arena, t, ret_of, o->verb, why);
+    if (e == ERR_UNSUPPORTED) child_status_send(CHILD_STATUS_FD, "failed", why->text);
+    return e;
 }
 
 static err_t run(const child_options_t *o, arena_t *arena, why_t *why) {

@@ -37,16 +37,12 @@ static void add_restrictions(const jail_t *jail, const char *process) {
         log_warn("troupe", "process %s keeps CAP_SYS_RESOURCE: the store's disk is full", process);
 }
 
-static const char *root_mark(arena_t *arena, const topology_vars_t *vars, topology_user_t user) {
-    return arena_printf(arena, "%s/%s-keeps-root", vars->run,
-                        user == TOPOLOGY_USER_EDGE ? "edge" : "control");
-}
-
-static err_t keep_root(const char *process, const char *mark, const why_t *why) {
-    CLEANUP(free_charp) char *line = str_printf("Process %s keeps root: %s\n", process, why->text);
-    log_warn("troupe", "process %s keeps root: %s", process, why->text);
-    (void)!fs_replace_unsynced(mark, line, strlen(line), 0644, NULL);
-    return ERR_OK;
+static err_t refuse(const topology_t *t, const char *process, why_t *why) {
+    const why_t cause = *why;
+    return why_set(why, ERR_UNSUPPORTED,
+                   "process %s cannot give up root: %s. Remove that cause, or add `separate: "
+                   "false` to %s/topology.yaml to run everything as root",
+                   process, cause.text, t->vars.config);
 }
 
 static void report_mark(const char *path, problem_id_t id, const char *node, problems_t *out) {
@@ -57,10 +53,6 @@ static void report_mark(const char *path, problem_id_t id, const char *node, pro
 
 void confinement_find_problems(const topology_vars_t *vars, problems_t *out) {
     arena_t *arena = out->arena;
-    report_mark(root_mark(arena, vars, TOPOLOGY_USER_CONTROL), PROBLEM_PROCESS_KEEPS_ROOT,
-                vars->node, out);
-    report_mark(root_mark(arena, vars, TOPOLOGY_USER_EDGE), PROBLEM_PROCESS_KEEPS_ROOT, vars->node,
-                out);
     report_mark(arena_printf(arena, "%s/" CONFINEMENT_REPORT, vars->run), PROBLEM_FOLDER_REPLACED,
                 vars->node, out);
 }
@@ -68,23 +60,17 @@ void confinement_find_problems(const topology_vars_t *vars, problems_t *out) {
 err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,
                         char *title, why_t *why) {
     confinement_t plan;
-    const char *mark = root_mark(arena, &t->vars, of->user);
-    if (!t->is_separated) {
-        (void)unlink(mark);
-        (void)unlink(root_mark(arena, &t->vars, TOPOLOGY_USER_EDGE));
-        (void)unlink(arena_printf(arena, "%s/" CONFINEMENT_REPORT, t->vars.run));
-    }
+    if (!t->is_separated) (void)unlink(arena_printf(arena, "%s/" CONFINEMENT_REPORT, t->vars.run));
     if (of->user == TOPOLOGY_USER_ROOT) return ERR_OK;
-    (void)unlink(mark);
     err_t err = confinement_plan(arena, t, of, &plan, why);
     if (err && err != ERR_UNSUPPORTED) return err;
-    if (err || jail_adopt(plan.jail, why)) return keep_root(of->name, mark, why);
+    if (err || jail_adopt(plan.jail, why)) return refuse(t, of->name, why);
     err = keeper_start(plan.grants, plan.grants_len, title, why);
     if (err) return err;
     has_folders_to_check = of->user == TOPOLOGY_USER_CONTROL;
     (void)cpu_limit_own(); // the jail has no /sys
     err = HAS_JAIL ? jail_enter(plan.jail, why) : ERR_OK;
-    if (err) return err == ERR_UNSUPPORTED ? keep_root(of->name, mark, why) : err;
+    if (err) return err == ERR_UNSUPPORTED ? refuse(t, of->name, why) : err;
     keeper_serve_files();
     if (HAS_JAIL) add_restrictions(plan.jail, of->name);
     copies_names = HAS_JAIL && plan.jail->is_client;

@@ -21,11 +21,11 @@ typedef struct {
 err_t confinement_plan(arena_t *arena, const topology_t *t, const topology_process_t *of,
                        confinement_t *ret, why_t *why) MUST_USE;
 
-// Confines this process, which has one thread. Where the machine does not allow that, it logs why
-// and keeps root. `title` is for keeper_start.
+// Confines this process, which has one thread. ERR_UNSUPPORTED: the machine does not allow
+// that. `title` is for keeper_start.
 err_t confinement_enter(arena_t *arena, const topology_t *t, const topology_process_t *of,
                         char *title, why_t *why) MUST_USE;
-// Appends this machine's processes that have kept root, and a store that was replaced.
+// Reports a store that was replaced.
 void confinement_find_problems(const topology_vars_t *vars, problems_t *out);
 // Fails if the process must start again (jail_op_check), and renews the files for name lookups.
 // Call it every few seconds.

@@ -30,7 +30,7 @@ done
 CONTROL=$(user_of m1 m1)
 check "the control plane and the edge are different users" test "$CONTROL" != "$(user_of m1 m1/edge)"
 check_text "the agents have root" '^0 0$' "$(user_of m1 m1/agent) $(user_of w1 w1)"
-check "no process lacks a protection" prints_no_line 'keeps root|runs without' cat "$DATA/troupe.log" "$WORK/w1/data/troupe.log"
+check "no process lacks a protection" prints_no_line 'runs without' cat "$DATA/troupe.log" "$WORK/w1/data/troupe.log"
 ports_of() { on "$1" ss -Hlntup | grep "pid=$(pid_of "$2" "$1")," | awk '{ print $5 }' | sort -u; } # HOST PROCESS
 check_text "the edge has the kubelet's port and DNS" '^\*:1000 10\.96\.0\.10:6453$' "$(await 20 eval '[ "$(ports_of w1 w1/edge | wc -l)" = 2 ]'; ports_of w1 w1/edge | xargs)"
 
@@ -125,5 +125,7 @@ check "and has what root has written" await 30 ctl get configmap whole
 check_text "without root" "$CONFINED" "$(status_of m1 m1)"
 down > /dev/null
 mkdir "$OWN/folder" && ln -s "$OWN/folder" "$DATA/pki/folder"
-check "it starts with a link to a folder, which the jail would not show" cluster m1 up -d
-check_text "and status says that it keeps root" 'Process m1 keeps root: .*/pki/folder is a link' "$(cluster m1 status)"
+check_text "it does not start with a link to a folder, which the jail would not show" \
+    'cannot give up root: .*/pki/folder is a link.*separate: false' "$(cluster m1 up -d 2>&1)"
+rm "$DATA/pki/folder"
+check "it starts without that link" cluster m1 up -d
