@@ -92,6 +92,7 @@ static bool negotiate(const char *accept, unsigned shapes, bool has_protobuf, me
         bool is_read = q > best && (is_any || read_type(range, &one.type)) &&
                        read_shape(range, &one) && (shapes & 1u << one.shape);
         is_read &= one.type != MEDIA_PROTOBUF || one.shape != SHAPE_TABLE; // there is none
+        is_read &= one.type != MEDIA_YAML || !parameter(range, "stream").len;
         bool is_text = is_read && (one.type != MEDIA_PROTOBUF || one.shape != SHAPE_OBJECT);
         if (is_read && (has_protobuf || is_text)) {
             *ret_media = one;
