@@ -199,7 +199,7 @@ external() { # USER ADDRESS PORT
 }
 ctl create -f - > /dev/null <<< '{kind: ServiceCIDR, apiVersion: networking.k8s.io/v1, metadata: {name: more}, spec: {cidrs: [10.97.0.0/24]}}'
 ctl patch configmap troupe-network -n kube-system -p '{"data":{"podRangeIPv6":"fd00:1::/56","serviceRangeIPv6":"fd00:2::/112"}}' > /dev/null
-for taken in '10.96.0.10 53' '010.244.0.7 80' '10.97.0.9 80' 'fd00:1::9 80' 'fd00:2::9 80' "$IP 6440" "$IP 8472" "$IP 31000"; do
+for taken in '10.96.0.10 53' '10.244.0.7 80' '10.97.0.9 80' 'fd00:1::9 80' 'fd00:2::9 80' "$IP 6440" "$IP 8472" "$IP 31000"; do
     check_text "externalIPs with $taken are refused" 'the cluster uses' "$(external tenant "${taken% *}" "${taken#* }")"
 done
 check_text "other externalIPs are accepted" '"kind":"Service"' "$(external tenant "$IP" 8080)"
