@@ -3,7 +3,9 @@
 #include "runtime/io/beneath.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/fs.h>
 #include <linux/limits.h>
+#include <sys/ioctl.h>
 #include <sys/xattr.h>
 #include <unistd.h>
 
@@ -40,9 +42,14 @@ static off_t seek(int fd, off_t at, int whence, off_t size) {
     return found < 0 && errno == ENXIO ? size : lesser(found, size);
 }
 
+int file_sync_clone(int from, int to) { return ioctl(to, FICLONE, from) ? errno : 0; }
+
 int file_sync_content(int from, int to, off_t size, bool (*goes_on)(void *arg), void *arg) {
-    const bool was_empty = !lseek(to, 0, SEEK_END);
+    bool was_empty = !lseek(to, 0, SEEK_END);
     if (ftruncate(to, size)) return errno;
+    const int refusal = file_sync_clone(from, to);
+    if (!refusal) return goes_on(arg) ? 0 : ECANCELED;
+    was_empty &= refusal == EOPNOTSUPP || refusal == EXDEV; // else it may have cloned a part
     for (off_t at = 0, end = 0; at < size; at = end) {
         const off_t data = seek(from, at, SEEK_DATA, size);
         if (data < 0 || (end = seek(from, data, SEEK_HOLE, size)) < 0) return errno;

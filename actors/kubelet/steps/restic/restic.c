@@ -104,7 +104,7 @@ typedef struct {
     pid_t pid;
     struct pollfd pipes[2];
     text_t texts[2]; // its output and its errors
-    int64_t read_bytes, read_ms, reported_ms;
+    int64_t work_bytes, work_ms, reported_ms; // the first two: at its last progress
     size_t old_errors_len; // the errors from before its last progress
 } restic_child_t;
 
@@ -118,7 +118,7 @@ static const char *retried_error(arena_t *arena, const char *errors) {
     return cause ? cause + strlen(": ") : NULL;
 }
 
-static void report_progress(const restic_t *r, const restic_child_t *child, int64_t read_bytes) {
+static void report_progress(const restic_t *r, const restic_child_t *child, int64_t bytes) {
     static const char mark[] = "\"percent_done\":";
     const char *last = NULL;
     for (const char *at = text_str(&child->texts[0]); (at = strstr(at, mark)); at++) last = at;
@@ -126,8 +126,8 @@ static void report_progress(const restic_t *r, const restic_child_t *child, int6
     const int percent = done > 0 && done <= 1 ? (int)(100 * done) : 0;
     const char *error = retried_error(r->arena, text_str(&child->texts[1]) + child->old_errors_len);
     if (error) return node_step_progress(percent, "%s: restic retries: %.300s", r->subject, error);
-    node_step_progress(percent, "%s: %s read", r->subject,
-                       human_bytes(r->arena, (uint64_t)read_bytes));
+    node_step_progress(percent, "%s: %s %s", r->subject, human_bytes(r->arena, (uint64_t)bytes),
+                       r->writes_files ? "read and written" : "read");
 }
 
 // Returns why it must be killed, or NULL.
@@ -141,21 +141,25 @@ static const char *check_child(const restic_t *r, restic_child_t *child) {
     if (restic_absence_is_retried(r->repository, text_str(&child->texts[1])))
         return "the repository is not found";
     if (now_ms < child->reported_ms + PROGRESS_MS) return NULL;
-    int64_t bytes =
-        fs_number_after(arena_printf(r->arena, "/proc/%d/io", (int)child->pid), "rchar:");
+    // One piece of zeros in the repository can fill a file of any size. Other commands also write
+    // when they only repeat a request.
+    const char *io = arena_printf(r->arena, "/proc/%d/io", (int)child->pid);
+    const int64_t bytes =
+        fs_number_after(io, "rchar:") + (r->writes_files ? fs_number_after(io, "wchar:") : 0);
     if (r->subject) report_progress(r, child, bytes);
-    if (!bytes || bytes > child->read_bytes + STALL_BYTES) {
-        child->read_bytes = bytes;
-        child->read_ms = now_ms;
+    if (!bytes || bytes > child->work_bytes + STALL_BYTES) {
+        child->work_bytes = bytes;
+        child->work_ms = now_ms;
         child->old_errors_len = child->texts[1].len;
     }
     child->reported_ms = now_ms;
-    return now_ms > child->read_ms + STALL_MS ? "it has made no progress for five minutes" : NULL;
+    const bool has_stalled = now_ms > child->work_ms + (r->stall_ms ? r->stall_ms : STALL_MS);
+    return has_stalled ? "it has made no progress for five minutes" : NULL;
 }
 
 static const char *follow_child(const restic_t *r, restic_child_t *child) {
     const char *problem = NULL;
-    child->read_ms = child->reported_ms = clock_monotonic_ms();
+    child->work_ms = child->reported_ms = clock_monotonic_ms();
     while ((child->pipes[0].fd >= 0 || child->pipes[1].fd >= 0) &&
            !(problem = check_child(r, child))) {
         if (poll(child->pipes, LENGTH_OF(child->pipes), POLL_MS) <= 0) continue;

@@ -1,7 +1,7 @@
 // restic - runs restic on one repository, with low priority and a limit on its memory.
 //
 // It ends with this process. It is killed at its deadline, and when it has read nothing for five
-// minutes. Long work reports its progress (node_step.h).
+// minutes, nor written a restored file. Long work reports its progress (node_step.h).
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
@@ -17,6 +17,8 @@ typedef struct {
     const char *data_dir;
     const char *subject;             // begins each report of progress; NULL: there are none
     int64_t deadline_ms;             // monotonic; 0: none. With one, restic has the normal priority
+    int64_t stall_ms;                // it is killed after so long without progress; 0: five minutes
+    bool writes_files;               // so its writes are progress, too
     bool has_no_terminal;            // so ssh cannot ask, as in a backup
     const char *unmount_file;        // it is killed when this file appears; may be NULL
     const char *(*check)(void *arg); // it is killed when this returns a reason; may be NULL

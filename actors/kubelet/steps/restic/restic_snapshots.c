@@ -312,22 +312,39 @@ void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots
     (void)!forget(r, all, keep, restic_snapshots_surplus(r->arena, all, host, keep), &ignored);
 }
 
-// Each node has its own labels of SELinux, and may refuse those of another one.
-err_t restic_snapshots_restore(const restic_t *r, const char *id, const char *only, why_t *why) {
+static err_t find_version(const restic_t *r, const char **ret, why_t *why) {
     restic_result_t result;
     const err_t err = restic_run(r, RESTIC_WORDS("version"), &result, why);
-    if (err) return err;
     char *words = arena_strdup(r->arena, result.output);
     (void)strsep(&words, " ");
-    const char *version = or_empty(strsep(&words, " \n"));
+    *ret = or_empty(strsep(&words, " \n"));
+    return err;
+}
+
+static bool has_sparse_option(const char *version) { return strverscmp(version, "0.15.0") >= 0; }
+
+bool restic_snapshots_restores_holes(const restic_t *r) {
+    const char *version;
+    return !find_version(r, &version, &(why_t){}) && has_sparse_option(version);
+}
+
+// Each node has its own labels of SELinux, and may refuse those of another one.
+err_t restic_snapshots_restore(const restic_t *r, const char *id, const char *only, why_t *why) {
+    const char *version;
+    const err_t err = find_version(r, &version, why);
+    if (err) return err;
     if (strverscmp(version, "0.17.1") < 0)
         node_step_warn("restic %.20s reports no error if it cannot restore extended attributes, "
                        "modes or times; 0.17.1 does",
                        version);
-    const char *option =
+    // The first NULL ends the words, so the options stand in the order of their versions.
+    const char *sparse = has_sparse_option(version) ? "--sparse" : NULL;
+    const char *labels =
         strverscmp(version, "0.18.0") < 0 ? NULL : "--exclude-xattr=security.selinux";
-    return restic_run(r,
+    restic_t writer = *r;
+    writer.writes_files = true;
+    return restic_run(&writer,
                       RESTIC_WORDS("restore", id, "--no-lock", "--verify", "--target", ".",
-                                   "--include", only, option),
+                                   "--include", only, sparse, labels),
                       NULL, why);
 }

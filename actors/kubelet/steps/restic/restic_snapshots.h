@@ -67,6 +67,8 @@ void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots
 // warns if this restic hides errors of attributes.
 err_t restic_snapshots_restore(const restic_t *r, const char *id, const char *only,
                                why_t *why) MUST_USE;
+// Returns true if this restic leaves holes for the zeros of a file. 0.14 writes them.
+bool restic_snapshots_restores_holes(const restic_t *r);
 
 // Fails if a restore would pass over an unreadable snapshot. Pure.
 err_t restic_snapshots_check_read(restic_snapshots_t all, why_t *why) MUST_USE;

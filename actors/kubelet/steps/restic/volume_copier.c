@@ -87,8 +87,7 @@ err_t volume_copier_freeze_until_still(volume_copier_t *c, volume_copier_fn *wor
 }
 
 // Earlier releases take the last tag for the owner.
-err_t volume_copier_send(const volume_copier_t *c, copied_volume_t *v, const char *option,
-                         why_t *why) {
+err_t volume_copier_send(const volume_copier_t *c, copied_volume_t *v, why_t *why) {
     restic_t restic = v->restic;
     char utc[TIME_TEXT_MAX];
     rfc3339_of_ms(c->moment_wall_ms, utc);
@@ -100,6 +99,5 @@ err_t volume_copier_send(const volume_copier_t *c, copied_volume_t *v, const cha
     restic.deadline_ms = c->deadline_ms;
     restic.unmount_file = v->unmount_file;
     return restic_snapshots_add(&restic, VOLUME_HOST,
-                                RESTIC_WORDS(VOLUME_STAGE, time, history, tag, option), &v->id,
-                                why);
+                                RESTIC_WORDS(VOLUME_STAGE, time, history, tag), &v->id, why);
 }

@@ -1,6 +1,6 @@
 // volume_copier - what the parts of the step COPY_VOLUMES share.
 //
-//     volume_copy.c        the step, and the ways with reflinks and without any local copy
+//     volume_copy.c        the step, and the way without a local copy
 //     volume_copy_local.c  the way with a local copy
 //     volume_copier.c      the freeze, and the call of restic
 #pragma once
@@ -10,7 +10,7 @@
 
 typedef struct {
     restic_t restic;
-    const char *name, *files, *clone, *unmount_file;
+    const char *name, *files, *unmount_file;
     const char *owner;       // "NAMESPACE/CLAIM"
     const char *history_tag; // see copy_history.h; NULL: none
     const char *id;          // the snapshot's
@@ -30,6 +30,7 @@ typedef struct {
     int64_t moment_wall_ms; // the time of all snapshots, so that `--before` does not part them
     bool has_changed;       // a file has changed during the last pass
     bool has_frozen;        // a pod was frozen for that pass
+    bool has_reflinks;      // a local copy shares the blocks of the volumes, so it takes no room
 } volume_copier_t;
 
 #define EACH_VOLUME(c, v) \
@@ -49,10 +50,8 @@ err_t volume_copier_freeze(volume_copier_t *c, volume_copier_fn *work, void *arg
 // Repeats that a few times, until no pod starts and the work does not set `has_changed`.
 err_t volume_copier_freeze_until_still(volume_copier_t *c, volume_copier_fn *work, void *arg,
                                        why_t *why) MUST_USE;
-// Makes a draft of the folder that the stage shows, and sets the volume's `id`. `option` may be
-// NULL.
-err_t volume_copier_send(const volume_copier_t *c, copied_volume_t *v, const char *option,
-                         why_t *why) MUST_USE;
+// Makes a draft of the folder that the stage shows, and sets the volume's `id`.
+err_t volume_copier_send(const volume_copier_t *c, copied_volume_t *v, why_t *why) MUST_USE;
 
 // Makes the drafts from a local copy, which is gone afterwards. ERR_UNSUPPORTED: that is not
 // possible, and `why` has the reason.

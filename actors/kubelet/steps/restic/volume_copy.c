@@ -1,8 +1,7 @@
 // volume_copy - copies volumes of this node to their repositories, as they were at one moment.
 //
-//     with reflinks:  freeze ─► clone the folders ─► thaw ─► restic
-//     without:        volume_copy_local.c
-//     without room:   restic ─► freeze ─► restic again, for the differences ─► thaw
+//     with a local copy:  volume_copy_local.c
+//     without one:        restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/steps/restic/restic_locks.h"
@@ -10,6 +9,7 @@
 #include "actors/kubelet/steps/restic/volume_history.h"
 #include "actors/kubelet/steps/restic/volume_stage.h"
 #include "actors/kubelet/steps/restic/volume_steps.h"
+#include "actors/kubelet/volumes/file_sync.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
@@ -19,7 +19,6 @@
 #include "runtime/base/fs.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
-#include "runtime/linux/program.h"
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/statfs.h>
@@ -50,8 +49,7 @@ static err_t add_volume(volume_copier_t *c, why_t *why) {
     *v = (copied_volume_t){.restic = volume_step_restic(c->step, index),
                            .name = name,
                            .owner = request->owner,
-                           .files = volume_step_folder(c->step, index),
-                           .clone = arena_printf(c->arena, "%s/%s", c->copies, name)};
+                           .files = volume_step_folder(c->step, index)};
     v->unmount_file =
         replica_files_of(c->arena, c->step->node.data, c->step->node.run, name).unmount;
     (void)unlink(v->unmount_file);
@@ -87,42 +85,27 @@ static err_t check_not_location(const volume_copier_t *c, why_t *why) {
 }
 
 // ---- the ways -----------------------------------------------------------------------------------
-static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, const char *folder,
-                        const char *option, why_t *why) {
-    const err_t err = volume_stage_show(folder, why);
-    return err ? err : volume_copier_send(c, v, option, why);
+static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, why_t *why) {
+    const err_t err = volume_stage_show(v->files, why);
+    return err ? err : volume_copier_send(c, v, why);
 }
 
-static err_t clone_tree(const volume_copier_t *c, const char *from, const char *to, why_t *why) {
-    int64_t left_ms = c->deadline_ms ? c->deadline_ms - clock_monotonic_ms() : INT32_MAX;
-    const char *const argv[] = {"cp", "-a", "--reflink=always", "--preserve=xattr", "--", from,
-                                to,   NULL};
-    text_t errors = {.arena = c->arena};
-    if (!program_run_within((int)(left_ms > 1 ? left_ms : 1), argv, NULL, NULL, &errors))
-        return ERR_OK;
-    return why_set(why, ERR_UNSUPPORTED, "%.200s", text_str(&errors));
-}
-
-// Pods that are not frozen could put a link into the way of `cp`.
-static bool can_clone(const volume_copier_t *c) {
-    const char *probe = arena_printf(c->arena, "%s/probe", c->copies);
-    bool can = !volume_copier_has_unfrozen_pods(c);
-    for (size_t i = 0; can && i < c->len; i++)
-        can = needed_disks_device(c->at[i].files) == needed_disks_device(c->copies);
-    return can && !fs_write(probe, "x", 1, NULL) &&
-           !clone_tree(c, probe, arena_printf(c->arena, "%s.clone", probe), NULL);
+// The probe is read through the stage, as the volumes are. Linux before 5.18 refuses a reflink from
+// another mount.
+static bool has_reflinks(const volume_copier_t *c) {
+    for (size_t i = 0; i < c->len; i++)
+        if (needed_disks_device(c->at[i].files) != needed_disks_device(c->copies)) return false;
+    if (fs_write(arena_printf(c->arena, "%s/probe", c->copies), "x", 1, nullptr) ||
+        volume_stage_show(c->copies, nullptr))
+        return false;
+    CLEANUP(close_fdp) int from = open(VOLUME_STAGE "/probe", O_RDONLY | O_CLOEXEC);
+    CLEANUP(close_fdp) int to = open(c->copies, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+    return from >= 0 && to >= 0 && !file_sync_clone(from, to);
 }
 
 // Less is left to write during the freeze, and pages of mapped files become clean.
 static void flush(const volume_copier_t *c) {
     for (size_t i = 0; i < c->len; i++) (void)!fs_sync_disk(c->at[i].files, NULL);
-}
-
-// The folder may be a link. A subvolume of btrfs in it has another device, and is cloned, too.
-static err_t clone_all(volume_copier_t *c, void *unused, why_t *why) {
-    err_t err = ERR_OK;
-    EACH_VOLUME(c, v) err = clone_tree(c, arena_printf(c->arena, "%s/.", v->files), v->clone, why);
-    return err;
 }
 
 static err_t find_changes(volume_copier_t *c, int64_t since_wall_ms, why_t *why) {
@@ -131,16 +114,6 @@ static err_t find_changes(volume_copier_t *c, int64_t since_wall_ms, why_t *why)
         err = volume_stage_show(v->files, why);
         c->has_changed |= !err && volume_stage_has_changed(since_wall_ms);
     }
-    return err;
-}
-
-static err_t copy_clones(volume_copier_t *c, why_t *why) {
-    const int64_t began_wall_ms = clock_wall_ms();
-    err_t err = volume_copier_freeze(c, clone_all, NULL, why);
-    // A short pod may have written meanwhile. Then a way takes over that repeats its pass.
-    if (!err && !c->has_frozen) err = find_changes(c, began_wall_ms, why);
-    if (!err && c->has_changed) return ERR_UNSUPPORTED;
-    EACH_VOLUME(c, v) err = run_restic(c, v, v->clone, "--ignore-inode", why);
     return err;
 }
 
@@ -159,7 +132,7 @@ static err_t copy_differences(volume_copier_t *c, void *unused, why_t *why) {
     const int64_t began_wall_ms = clock_wall_ms();
     EACH_VOLUME(c, v) {
         v->id = NULL;
-        err = run_restic(c, v, v->files, NULL, why);
+        err = run_restic(c, v, why);
         if (err == ERR_NOT_FOUND && volume_copier_has_unfrozen_pods(c) && !is_empty(v->id))
             err = ERR_OK;
     }
@@ -170,19 +143,21 @@ static err_t copy_differences(volume_copier_t *c, void *unused, why_t *why) {
 static err_t copy_twice(volume_copier_t *c, why_t *why) {
     err_t err = ERR_OK;
     EACH_VOLUME(c, v) {
-        err = run_restic(c, v, v->files, NULL, why);
+        err = run_restic(c, v, why);
         if (!is_empty(v->id)) err = ERR_OK; // the second pass reads the files that are missing
     }
     return err ? err : volume_copier_freeze_until_still(c, copy_differences, NULL, why);
 }
 
 // Pods with commands are not frozen, so they need no local copy.
-static err_t copy_without_clones(volume_copier_t *c, why_t *why) {
+static err_t make_drafts(volume_copier_t *c, why_t *why) {
     why_t reason;
     err_t err = why_set(&reason, ERR_UNSUPPORTED, "backupLocalCopy is off");
     if (volume_copier_has_unfrozen_pods(c) && !volume_copier_has_pods_to_freeze(c))
         return copy_twice(c, why);
-    if (c->step->request->access->copies_locally) err = volume_copy_local(c, &reason);
+    c->has_reflinks = has_reflinks(c);
+    if (c->has_reflinks || c->step->request->access->copies_locally)
+        err = volume_copy_local(c, &reason);
     if (err != ERR_UNSUPPORTED) return err ? why_set(why, err, "%s", reason.text) : ERR_OK;
     err = ERR_OK; // a restic that was killed for room has left its lock
     EACH_VOLUME(c, v) if (v->id) err = restic_locks_clear(&v->restic, why);
@@ -220,8 +195,7 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
     c->start_wall_ms = clock_wall_ms();
     volume_copier_take_moment(c);
     flush(c);
-    err_t err = can_clone(c) ? copy_clones(c, why) : ERR_UNSUPPORTED;
-    if (err == ERR_UNSUPPORTED) err = copy_without_clones(c, why);
+    err_t err = make_drafts(c, why);
     (void)!volume_stage_show(NULL, NULL); // a replicated volume cannot move while it is shown
     result->frozenmillis = c->frozen_ms;
     result->torn = c->has_changed;

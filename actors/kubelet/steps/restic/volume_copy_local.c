@@ -4,9 +4,9 @@
 //
 // Quiet files are lent instead of copied (volume_mirror.h). If one of them has changed at the end,
 // another round copies it. The last round lends nothing.
-#include "actors/kubelet/plan/pressure.h"
 #include "actors/kubelet/steps/restic/volume_copier.h"
 #include "actors/kubelet/steps/restic/volume_stage.h"
+#include "actors/kubelet/steps/restic/volume_steps.h"
 #include "actors/kubelet/volumes/volume_folders.h"
 #include "actors/kubelet/volumes/volume_mirror.h"
 #include "runtime/base/clock.h"
@@ -16,7 +16,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 enum { ROUNDS = 3, QUIET_MS = 60 * 60 * 1000, PROGRESS_MS = 5 * 1000 };
@@ -47,24 +46,9 @@ static err_t show_source(local_copy_t *l, const copied_volume_t *v, why_t *why) 
 }
 
 // ---- room ---------------------------------------------------------------------------------------
-// Returns what the copy may still take. It is negative when the copy must go.
-static mirror_size_t find_room(const local_copy_t *l) {
-    const Steps__Step *request = l->c->step->request;
-    const kubelet_args_t args = {
-        .eviction_hard = {.at = request->eviction_hard, .len = request->n_eviction_hard},
-        .eviction_soft = {.at = request->eviction_soft, .len = request->n_eviction_soft}};
-    struct statvfs disk;
-    if (statvfs(l->c->copies, &disk)) return (mirror_size_t){.bytes = -1};
-    return (mirror_size_t){.bytes = pressure_spare(&args, SIGNAL_DISK,
-                                                   (int64_t)(disk.f_bavail * disk.f_frsize),
-                                                   (int64_t)(disk.f_blocks * disk.f_frsize)),
-                           .inodes = pressure_spare(&args, SIGNAL_INODES, (int64_t)disk.f_ffree,
-                                                    (int64_t)disk.f_files)};
-}
-
 static const char *check_room(void *arg) {
     local_copy_t *l = arg;
-    const mirror_size_t room = find_room(l);
+    const mirror_size_t room = volume_step_room(l->c->step);
     if (!has_copied(l) || (room.bytes >= 0 && room.inodes >= 0)) return NULL;
     l->is_given_up = true;
     return "the disk has become too full";
@@ -109,7 +93,7 @@ static err_t choose_lent(local_copy_t *l, copied_volume_t *v, int round, mirror_
 }
 
 static err_t check_fit(const local_copy_t *l, mirror_size_t needed, why_t *why) {
-    const mirror_size_t room = find_room(l);
+    const mirror_size_t room = volume_step_room(l->c->step);
     arena_t *arena = l->c->arena;
     if (needed.inodes && needed.inodes > room.inodes)
         return why_set(why, ERR_DISK_FULL, "the disk cannot spare %lld inodes",
@@ -133,6 +117,7 @@ static err_t prepare(local_copy_t *l, int round, why_t *why) {
     mirror_size_t needed = {0};
     err_t err = ERR_OK;
     EACH_VOLUME(l->c, v) err = choose_lent(l, v, round, &needed, why);
+    if (l->c->has_reflinks) needed.bytes = 0;
     if (!err) err = check_fit(l, needed, why);
     const int64_t began_ms = clock_monotonic_ms();
     if (!err) err = update_all(l, false, why);
@@ -165,7 +150,7 @@ static err_t send_one(local_copy_t *l, copied_volume_t *v, why_t *why) {
     if (err) return err;
     v->restic.check = check_room;
     v->restic.check_arg = l;
-    err = volume_copier_send(l->c, v, NULL, why);
+    err = volume_copier_send(l->c, v, why);
     v->restic.check = NULL;
     if (l->is_given_up) return why_set(why, ERR_DISK_FULL, "the disk has become too full");
     if (is_empty(v->id)) return err;

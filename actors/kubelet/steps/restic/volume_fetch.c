@@ -45,36 +45,52 @@ static err_t choose_snapshot(const restic_t *restic, const Steps__Volume *volume
                    other->label);
 }
 
-// A restore that cannot fit would fill the disk, and so empty the trash, before it fails. restic
-// writes the holes of files, too.
-static err_t check_room(const node_step_t *step, const Steps__Volume *volume, const char *id,
-                        why_t *why) {
-    const restic_t restic = volume_step_restic(step, 0);
-    int64_t needed = volume->bytes;
-    const char *size = NULL;
+// Returns 0 if it is not known. `mode` is that of `restic stats`.
+static int64_t find_size(const restic_t *restic, const char *id, const char *mode) {
     restic_result_t stats;
+    if (restic_run(restic, RESTIC_WORDS("stats", id, "--no-lock", "--json", "--mode", mode), &stats,
+                   &(why_t){}))
+        return 0;
+    const char *size = strstr(stats.output, SIZE_KEY);
+    return size ? strtoll(size + strlen(SIZE_KEY), nullptr, 10) : 0;
+}
+
+static const char *watch_room(void *step) {
+    return volume_step_room(step).bytes < 0 ? "the disk has no room for the copy" : nullptr;
+}
+
+// A restore that cannot fit would fill the disk, and so empty the trash, before it fails. A
+// snapshot does not say how much of its files are holes. So a restic that leaves holes may try
+// files that are larger than the room, and is watched.
+static err_t check_room(const node_step_t *step, const Steps__Volume *volume, const char *id,
+                        restic_t *restic, why_t *why) {
+    int64_t needed = volume->bytes;
     struct statvfs disk;
-    if (!needed && id &&
-        !restic_run(&restic, RESTIC_WORDS("stats", id, "--no-lock", "--json"), &stats, why))
-        size = strstr(stats.output, SIZE_KEY);
-    if (size) needed = strtoll(size + strlen(SIZE_KEY), NULL, 10);
-    if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data), &disk) ||
-        (uint64_t)needed <= (uint64_t)disk.f_bavail * disk.f_frsize)
+    if (!needed && id) needed = find_size(restic, id, "restore-size");
+    if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data), &disk))
         return ERR_OK;
+    const uint64_t room = (uint64_t)disk.f_bavail * disk.f_frsize;
+    if ((uint64_t)needed > room && !volume->bytes && restic_snapshots_restores_holes(restic)) {
+        needed = find_size(restic, id, "raw-data");
+        restic->check = watch_room;
+        restic->check_arg = (void *)step;
+    }
+    if ((uint64_t)needed <= room) return ERR_OK;
     return why_set(why, ERR_DISK_FULL,
                    "the copy needs %s, and the disk has room for %s. `troupe volume list` there "
                    "shows what the trash holds",
-                   human_bytes(step->arena, (uint64_t)needed),
-                   human_bytes(step->arena, (uint64_t)disk.f_bavail * disk.f_frsize));
+                   human_bytes(step->arena, (uint64_t)needed), human_bytes(step->arena, room));
 }
 
 // Without `id` the volume stays empty.
 static err_t download(const node_step_t *step, const Steps__Volume *volume, const char *id,
                       restic_snapshots_t all, const char *folder, why_t *why) {
-    const restic_t restic = volume_step_restic(step, 0);
+    restic_t restic = volume_step_restic(step, 0);
     int64_t bytes = volume->bytes;
     const char *files = folder;
-    err_t err = volume_stage_enter(step->arena, &step->node, why);
+    err_t err = check_room(step, volume, id, &restic, why);
+    if (err) return err;
+    err = volume_stage_enter(step->arena, &step->node, why);
     if (!err) err = fs_make_dirs(folder, 0755, why);
     if (!err && bytes) err = volume_stage_mount_sized(step->arena, folder, bytes, &files, why);
     if (!err) err = volume_stage_show(files, why);
@@ -185,8 +201,6 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
     step->result->timemillis = snapshot.wall_ms;
     err = is_for_claim ? resume(step, why) : ERR_NOT_FOUND;
     if (err != ERR_NOT_FOUND) return err;
-    err = check_room(step, volume, snapshot.id, why);
-    if (err) return err;
     err = download(step, volume, snapshot.id, all, hidden, why);
     if (!err && has_data && !is_for_claim)
         err = volume_history_mark_fetched(step, hidden, all, why);

@@ -176,7 +176,8 @@ static int dig_file(const FTSENT *file, stage_walk_t *state) {
     if (st->st_size < HOLE_MIN_BYTES) return 0;
     CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDWR | O_CLOEXEC);
     if (fgetxattr(fd, "security.capability", NULL, 0) >= 0) return 0; // a hole would remove it
-    for (off_t at = 0; pread(fd, block, sizeof block, at) == sizeof block; at += HOLE_MIN_BYTES) {
+    for (off_t at = 0; (at = lseek(fd, at, SEEK_DATA)) >= 0; at += HOLE_MIN_BYTES) {
+        if (pread(fd, block, sizeof block, at) != sizeof block) break;
         if (!memcmp(block, zeros, sizeof block))
             (void)fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, at, sizeof block);
         report_progress(state);

@@ -1,5 +1,8 @@
 #include "actors/kubelet/steps/restic/volume_steps.h"
 #include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/plan/pressure.h"
+#include "actors/kubelet/steps/restic/volume_stage.h"
+#include <sys/statvfs.h>
 
 restic_t volume_step_restic(const node_step_t *step, size_t index) {
     const Steps__Access *access = step->request->access;
@@ -32,4 +35,19 @@ volume_target_t volume_step_target(const node_step_t *step) {
                              .namespace_uid = volume->namespace_uid,
                              .is_typed = true,
                              .present_uid = *step->request->operation ? volume->present_uid : NULL};
+}
+
+mirror_size_t volume_step_room(const node_step_t *step) {
+    const Steps__Step *request = step->request;
+    const kubelet_args_t args = {
+        .eviction_hard = {.at = request->eviction_hard, .len = request->n_eviction_hard},
+        .eviction_soft = {.at = request->eviction_soft, .len = request->n_eviction_soft}};
+    CLEANUP(free_charp) char *folder = str_printf("%s" VOLUME_COPIES, step->node.data);
+    struct statvfs disk;
+    if (statvfs(folder, &disk)) return (mirror_size_t){.bytes = -1};
+    return (mirror_size_t){.bytes = pressure_spare(&args, SIGNAL_DISK,
+                                                   (int64_t)(disk.f_bavail * disk.f_frsize),
+                                                   (int64_t)(disk.f_blocks * disk.f_frsize)),
+                           .inodes = pressure_spare(&args, SIGNAL_INODES, (int64_t)disk.f_ffree,
+                                                    (int64_t)disk.f_files)};
 }

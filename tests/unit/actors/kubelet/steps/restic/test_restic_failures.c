@@ -289,6 +289,35 @@ Test(restic_failures, a_restore_says_if_its_restic_hides_errors)
     cr_expect_stdout_eq_str("# restic 0.9.6" HIDES "# restic 0.17.0" HIDES);
 }
 
+Test(restic_failures, a_restore_leaves_holes_if_its_restic_can)
+{
+    static const char *const versions[] = {"0.14.0", "0.15.0", "0.18.1"};
+    for (size_t i = 0; i < LENGTH_OF(versions); i++) {
+        answer("version", 0, TEXT("restic %s compiled with go1.25.1", versions[i]), "");
+        put("restore", TEXT("echo $* | grep -c -e --sparse | grep %d", i > 0));
+        cr_expect_eq(restic_snapshots_restore(&restic, "a", "/d", &why), ERR_OK, "%s", versions[i]);
+        cr_expect_eq(restic_snapshots_restores_holes(&restic), i > 0);
+    }
+}
+
+// restic is checked every 5 s, and reads nothing between the first two checks.
+static err_t restore_while(const char *work) {
+    restic.stall_ms = 1;
+    answer("version", 0, "restic 0.18.1", "");
+    put("restore", TEXT("exec perl -e 'open F, q(>/dev/null); for (0..10) { %s; sleep 1 }'", work));
+    return restic_snapshots_restore(&restic, "a", "/d", &why);
+}
+
+Test(restic_failures, a_restore_that_only_writes_makes_progress)
+{
+    cr_expect_eq(restore_while("syswrite F, 0 x 99999"), ERR_OK, "%s", why.text);
+}
+
+Test(restic_failures, a_restore_that_neither_reads_nor_writes_is_killed)
+{
+    cr_expect_eq(restore_while("sleep 2"), ERR_TIMEOUT);
+}
+
 Test(restic_failures, a_file_that_was_deleted_and_made_anew_counts_as_deleted)
 {
     static const struct {
