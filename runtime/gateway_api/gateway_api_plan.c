@@ -1,6 +1,7 @@
 #include "runtime/api/check.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/custom.h"
+#include "runtime/api/helpers/troupe/object_age.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/str_list.h"
 #include "runtime/gateway_api/gateway_api_inner.h"
@@ -34,11 +35,8 @@ const node_t *gateway_api_spec(arena_t *arena, const gateway_api_object_t *objec
 
 static int age_order(const void *left, const void *right) {
     const gateway_api_object_t *a = left, *b = right;
-    int64_t a_ms = time_wall_ms(object_meta_read(a->message)->creationtimestamp);
-    int64_t b_ms = time_wall_ms(object_meta_read(b->message)->creationtimestamp);
-    if (a_ms != b_ms) return a_ms < b_ms ? -1 : 1;
-    int order = strcmp(a->ns, b->ns);
-    if (!order) order = strcmp(a->name, b->name);
+    const int order =
+        object_age_compare(object_meta_read(a->message), object_meta_read(b->message));
     return order ? order : (int)a->kind - (int)b->kind;
 }
 

@@ -370,11 +370,29 @@ static ip_t choose_address(balancer_planner_t *p, const Core__Service *s, ip_fam
     return is_open_to(p, s, former, false) ? former : next_free_address(p, family);
 }
 
+// Clients know only the former address of a restored Service. A drawn one could be that of another
+// Service of the same restore, whose clients would then reach this one.
+static const char *awaited_address(balancer_planner_t *p, const Core__Service *s,
+                                   ip_family_t family) {
+    const ip_t former = balancer_wishes_former(s, family);
+    const bool is_taken =
+        former.family && is_assignable(p->view, former) && !is_open_to(p, s, former, false);
+    return is_taken ? ip_print(p->arena, former) : NULL;
+}
+
 // Takes an address of the family. The result has no reason, or says why there is none. `*ret_first`
 // is set if another service has the address.
 static balancer_result_t take_address(balancer_planner_t *p, const Core__Service *s,
                                       ip_family_t family, const char **ret_address,
                                       const Core__Service **ret_first) {
+    const char *awaited = awaited_address(p, s, family);
+    if (awaited)
+        return (balancer_result_t){
+            "AddressNotAvailable",
+            arena_printf(p->arena,
+                         "its former address %s is in use; free that, or type `kubectl annotate "
+                         "service -n %s %s " LOAD_BALANCER_FORMER_KEY "-` for another one",
+                         awaited, s->metadata->namespace_, s->metadata->name)};
     ip_t ip = ip_parse(s->spec->loadbalancerip);
     if (ip.family != family) {
         const ip_t wish = balancer_wishes_address(s, family);

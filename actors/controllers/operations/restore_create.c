@@ -189,18 +189,43 @@ static err_t take_namespace(const operation_plan_t *p, const restore_object_t *o
     return ERR_OK;
 }
 
+static void note_freed(const operation_plan_t *p, const restore_object_t *o,
+                       restore_freed_t freed) {
+    const char *name = restore_object_name(p->arena, o);
+    if (freed.cluster_ips) restore_note(p, "%s: has a new cluster IP; its own is not free", name);
+    if (freed.node_ports) restore_note(p, "%s: has a new node port; its own is not free", name);
+}
+
+// Clients outside know the node ports, so these go last. The ranges may have changed, too.
+static err_t create_with_free_addresses(const operation_plan_t *p, const char *key,
+                                        const restore_object_t *o, err_t err,
+                                        const ProtobufCMessage **ret, why_t *why) {
+    Core__Service *service = (Core__Service *)o->message;
+    restore_list_t others;
+    const err_t unlisted = restore_list(restore_client_at(p, key), o->kind, "", &others, why);
+    if (unlisted) return unlisted;
+    restore_freed_t freed = restore_object_free_taken(service, others.at, others.len);
+    if (freed.cluster_ips || freed.node_ports)
+        err = restore_create(p, PLAN_TEXT(p, "%s: not taken", key), o, ret, why);
+    if (err == ERR_INVALID && restore_object_free_cluster_ips(service)) {
+        freed.cluster_ips = true;
+        err = restore_create(p, PLAN_TEXT(p, "%s: new addresses", key), o, ret, why);
+    }
+    if (err == ERR_INVALID && restore_object_free_node_ports(service)) {
+        freed.node_ports = true;
+        err = restore_create(p, PLAN_TEXT(p, "%s: new ports", key), o, ret, why);
+    }
+    if (!err) note_freed(p, o, freed);
+    return err;
+}
+
 // ERR_EXISTS: another object has its name, and stays.
 static err_t create_object(const operation_plan_t *p, const char *key, const restore_object_t *o,
                            int64_t repeat_ms, why_t *why) {
     const ProtobufCMessage *live = NULL;
     err_t err = create_again_after(p, key, o, repeat_ms, &live, why);
-    if (err && err != ERR_EXISTS && err != RESTORE_PENDING && restore_object_free_addresses(o)) {
-        err = restore_create(p, PLAN_TEXT(p, "%s: new addresses", key), o, &live, why);
-        if (!err)
-            restore_note(p,
-                         "%s: has new addresses and node ports, since others have its former ones",
-                         restore_object_name(p->arena, o));
-    }
+    if (err && err != ERR_EXISTS && err != RESTORE_PENDING && o->kind == &service_kind)
+        err = create_with_free_addresses(p, key, o, err, &live, why);
     if (err && err != ERR_EXISTS) return err;
     if (o->kind == &namespace_kind) return take_namespace(p, o, live, why);
     if (err && o->kind == &serviceaccount_kind && streq(object_meta_read(live)->name, "default"))

@@ -181,11 +181,9 @@ static err_t plan_object(part_survey_t *p, const Steps__PartObject *stored, why_
                        p->claim);
     if (!is_named && (!is_kept || (p->claim && kind != &namespace_kind))) return ERR_OK;
     const err_t err = restore_batch_add(p->batch, stored->place, &o, &r, why);
-    if (!r) {
-        restore_batch_warn(
-            p->batch,
-            "%s %s: is left out, since it could change the objects of %s, or take their ports\n",
-            kind->name, name, p->ns);
+    if (r->copy.refusal) {
+        restore_batch_warn(p->batch, "%s %s: is left out, since %s\n", kind->name, name,
+                           r->copy.refusal);
         return ERR_OK;
     }
     r->former_namespace = p->old_namespace;

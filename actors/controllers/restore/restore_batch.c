@@ -2,6 +2,7 @@
 #include "runtime/api/helm/helm_inputs.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
+#include "runtime/api/helpers/troupe/object_age.h"
 #include "runtime/api/helpers/troupe/object_keys.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
@@ -30,23 +31,24 @@ void *restore_batch_find(arena_t *arena, const Steps__PartContent *part, const k
     return restore_batch_read_part(arena, &scheme_compiled, part, place).message;
 }
 
-bool restore_batch_prepare(arena_t *arena, const Operations__RestoreSpec *spec,
-                           const restore_object_t *o) {
+restore_copy_t restore_batch_prepare(arena_t *arena, const Operations__RestoreSpec *spec,
+                                     const restore_object_t *o) {
     Meta__ObjectMeta *meta = object_meta(arena, o->message);
     const char *own = or_empty(o->kind == &namespace_kind ? meta->name : meta->namespace_);
     const Operations__RestorePart *only = spec->only;
     const char *ns = only && !is_empty(only->newnamespace) ? only->newnamespace : own;
-    if (!streq(ns, own) && !restore_object_make_copy(o)) return false;
+    const restore_copy_t copy = streq(ns, own) ? (restore_copy_t){} : restore_copy_make(arena, o);
+    if (copy.refusal) return copy;
     restore_object_prepare(arena, o, ns);
     if (o->kind == &persistentvolume_kind) {
         Core__ObjectReference *claim = ((Core__PersistentVolume *)o->message)->spec->claimref;
         if (claim) claim->uid = claim->resourceversion = NULL;
     }
-    if (o->kind != &persistentvolumeclaim_kind) return true;
+    if (o->kind != &persistentvolumeclaim_kind) return copy;
     if (only && !is_empty(only->newclaim)) meta->name = only->newclaim;
     // A claim that is marked as bound would be lost for good, since its volume names another one.
     object_set_annotation(arena, o->message, ANNOTATION_BIND_DONE, NULL);
-    return true;
+    return copy;
 }
 
 // A controller gives each new namespace this account. The former one may have pull secrets.
@@ -66,8 +68,9 @@ err_t restore_batch_add(restore_batch_t *b, const char *source, const restore_ob
                           .object = *o,
                           .turn = restore_turn(o),
                           .former = *object_meta_read(o->message)};
-    *ret = restore_batch_prepare(arena, b->spec, o) ? r : NULL;
-    if (!*ret) return ERR_OK;
+    r->copy = restore_batch_prepare(arena, b->spec, o);
+    *ret = r;
+    if (r->copy.refusal) return ERR_OK;
     vec_push(&b->all, r);
     const err_t err =
         restore_get(b->client, o->kind, meta_of(r)->namespace_, meta_of(r)->name, &present, why);
@@ -87,7 +90,9 @@ const char *restore_batch_describe(arena_t *arena, const restore_item_t *r) {
     if (r->note) return r->note;
     if (!r->has_data && r->present) return "exists, and stays";
     const char *warning = restore_object_rollout_warning(&r->object);
-    if (!r->has_data) return warning ? warning : "is created";
+    const char *created = warning ? warning : "is created";
+    if (r->copy.changes) return arena_printf(arena, "%s, %s", created, r->copy.changes);
+    if (!r->has_data) return created;
     return arena_printf(arena,
                         r->present ? "its data on %s are REPLACED, and go to the trash"
                                    : "is created, with its data on %s",
@@ -277,6 +282,29 @@ static err_t add_to_plan(restore_batch_t *b, restore_item_t *r, const map_t *by_
     return ERR_OK;
 }
 
+static Meta__ObjectMeta age_of(const restore_item_t *r) {
+    Meta__ObjectMeta meta = *meta_of(r);
+    meta.creationtimestamp = r->former.creationtimestamp;
+    return meta;
+}
+
+static int by_age(const void *left, const void *right) {
+    const Meta__ObjectMeta a = age_of(*(restore_item_t *const *)left);
+    const Meta__ObjectMeta b = age_of(*(restore_item_t *const *)right);
+    return object_age_compare(&a, &b);
+}
+
+// Returns the items in the order of their creation. Those that claim hosts keep their former order.
+static restore_item_t **order_items(const restore_batch_t *b) {
+    restore_item_t **all = ARENA_ARRAY(b->client->arena, restore_item_t *, b->all.len + 1);
+    size_t others = 0, last = b->all.len;
+    for (size_t i = 0; i < b->all.len; i++)
+        all[restore_object_claims_hosts(b->all.at[i]->object.kind) ? --last : others++] =
+            b->all.at[i];
+    qsort(all + others, b->all.len - others, sizeof(void *), by_age);
+    return all;
+}
+
 err_t restore_batch_complete(restore_batch_t *b, why_t *why) {
     arena_t *arena = b->client->arena;
     CLEANUP(map_done) map_t by_uid = {0};
@@ -286,8 +314,8 @@ err_t restore_batch_complete(restore_batch_t *b, why_t *why) {
     b->plan->owners = ARENA_ARRAY(arena, Operations__RestoreOwner *, b->all.len + 1);
     for (size_t i = 0; i < b->all.len; i++)
         map_put(&by_uid, or_empty(b->all.at[i]->former.uid), b->all.at[i]);
-    for (size_t i = 0; !err && i < b->all.len; i++)
-        err = add_to_plan(b, b->all.at[i], &by_uid, why);
+    restore_item_t **items = order_items(b);
+    for (size_t i = 0; !err && i < b->all.len; i++) err = add_to_plan(b, items[i], &by_uid, why);
     if (err || msg_packed_size(&b->plan->base) <= PLAN_MAX_BYTES) return err;
     return why_set(why, ERR_TOO_LARGE, "%zu objects are too many for one restore",
                    b->plan->n_objects);

@@ -4,7 +4,7 @@
 // and the controller stores its plan.
 #pragma once
 #include "actors/controllers/restore/restore_client.h"
-#include "actors/controllers/restore/restore_object.h"
+#include "actors/controllers/restore/restore_copy.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
 
@@ -15,6 +15,7 @@ typedef struct {
     Meta__ObjectMeta former; // with its UID and its owners
     const void *present;     // the object that has its name now; NULL: none
     bool is_held;
+    restore_copy_t copy; // zeroed unless it goes to another namespace
     // The caller sets these.
     const ProtobufCMessage *former_namespace; // NULL: an earlier one that is not known
     bool has_data;                            // a claim gets data, on `node`
@@ -42,8 +43,8 @@ typedef struct {
     Operations__RestorePlan *plan;
 } restore_batch_t;
 
-// Adds the object, unless restore_batch_prepare refuses it: then `*ret` is NULL. Fails while one of
-// its name is being deleted.
+// Adds the object, unless the `copy` of `*ret` has a refusal. Fails while one of its name is being
+// deleted.
 err_t restore_batch_add(restore_batch_t *b, const char *source, const restore_object_t *o,
                         restore_item_t **ret, why_t *why) MUST_USE;
 // Returns what happens to the object, such as "is created".
@@ -62,9 +63,9 @@ err_t restore_batch_complete(restore_batch_t *b, why_t *why) MUST_USE;
 const char *restore_batch_hash(const restore_batch_t *b);
 void restore_batch_done(restore_batch_t *b);
 
-// Changes the object for its new life. Returns false if it cannot be a copy in another namespace.
-bool restore_batch_prepare(arena_t *arena, const Operations__RestoreSpec *spec,
-                           const restore_object_t *o);
+// Changes the object for its new life.
+restore_copy_t restore_batch_prepare(arena_t *arena, const Operations__RestoreSpec *spec,
+                                     const restore_object_t *o);
 // Returns the object at this place of a backup. Its message is NULL if it is missing or corrupt.
 restore_object_t restore_batch_read_part(arena_t *arena, const scheme_t *scheme,
                                          const Steps__PartContent *part, const char *place);

@@ -3,12 +3,14 @@
 #include "k8s/apps_v1.pb-c.h"
 #include "k8s/rbac_v1.pb-c.h"
 #include "runtime/api/helpers/troupe/deleted.h"
+#include "runtime/api/helpers/troupe/object_age.h"
 #include "runtime/api/helpers/troupe/object_keys.h"
 #include "runtime/api/helpers/volumes.h"
-#include "runtime/api/kinds/podspec/podspec.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 #include "runtime/client/load_balancer.h"
+#include "runtime/gateway_api/gateway_api_kinds.h"
 #include "runtime/problems/problem.h"
 
 const kind_t *restore_object_kind(arena_t *arena, const scheme_t *scheme, const char *place) {
@@ -81,7 +83,12 @@ static void keep_balancer_addresses(arena_t *arena, Core__Service *service, bool
     text_t list = {.arena = arena};
     for (size_t i = 0; had && i < had->n_ingress; i++)
         text_addf(&list, "%s%s", i ? "," : "", or_empty(had->ingress[i]->ip));
-    object_set_annotation(arena, &service->base, LOAD_BALANCER_FORMER_KEY, list.at);
+    if (is_copy || list.len)
+        object_set_annotation(arena, &service->base, LOAD_BALANCER_FORMER_KEY, list.at);
+}
+
+bool restore_object_claims_hosts(const kind_t *kind) {
+    return kind == &ingress_kind || streq(kind->group, GATEWAY_API_GROUP);
 }
 
 static void keep_identity(arena_t *arena, ProtobufCMessage *ns, const char *new_name) {
@@ -100,6 +107,7 @@ void restore_object_prepare(arena_t *arena, const restore_object_t *o, const cha
         move_subjects((Rbac__RoleBinding *)o->message, meta->namespace_, ns);
     if (is_kind(o, "Service"))
         keep_balancer_addresses(arena, (Core__Service *)o->message, !streq(meta->namespace_, ns));
+    if (restore_object_claims_hosts(o->kind)) object_age_keep(arena, o->message);
     if (is_kind(o, "Pod")) {
         Core__PodSpec *spec = ((Core__Pod *)o->message)->spec;
         if (!is_tied_to_node(spec)) spec->nodename = NULL;
@@ -117,49 +125,48 @@ void restore_object_prepare(arena_t *arena, const restore_object_t *o, const cha
     drop_status_managers(meta);
 }
 
-bool restore_object_free_addresses(const restore_object_t *o) {
-    if (!is_kind(o, "Service")) return false;
-    Core__ServiceSpec *spec = ((Core__Service *)o->message)->spec;
-    if (!streq(or_empty(spec->clusterip), "None")) {
-        spec->clusterip = NULL;
-        spec->n_clusterips = 0;
-    }
-    spec->healthchecknodeport = 0;
-    for (size_t i = 0; i < spec->n_ports; i++) spec->ports[i]->nodeport = 0;
+bool restore_object_free_cluster_ips(Core__Service *service) {
+    Core__ServiceSpec *spec = service->spec;
+    if (is_empty(spec->clusterip) || streq(spec->clusterip, "None")) return false;
+    spec->clusterip = NULL;
+    spec->n_clusterips = 0;
     return true;
 }
 
-// A copy would wait for the original's port, and take it when that pod is replaced.
-static void free_host_ports(Core__Container *const *containers, size_t len) {
-    for (size_t i = 0; i < len; i++)
-        for (size_t k = 0; k < containers[i]->n_ports; k++) {
-            containers[i]->ports[k]->hostport = 0;
-            containers[i]->ports[k]->hostip = NULL;
-        }
+static bool has_node_port(const Core__Service *service, int32_t port) {
+    for (size_t i = 0; i < service->spec->n_ports; i++)
+        if (service->spec->ports[i]->nodeport == port) return true;
+    return service->spec->healthchecknodeport == port;
 }
 
-bool restore_object_make_copy(const restore_object_t *o) {
-    const Core__PodSpec *pods = is_kind(o, "Pod")       ? ((Core__Pod *)o->message)->spec
-                                : o->kind->pod_template ? template_pod_spec(o->message)
-                                                        : NULL;
-    if (pods && pods->hostnetwork) return false;
-    if (pods) free_host_ports(pods->containers, pods->n_containers);
-    if (pods) free_host_ports(pods->initcontainers, pods->n_initcontainers);
-    if (restore_object_free_addresses(o)) {
-        Core__ServiceSpec *spec = ((Core__Service *)o->message)->spec;
-        spec->n_externalips = 0;
-        if (streq(or_empty(spec->type), "ClusterIP")) spec->externaltrafficpolicy = NULL;
+static bool free_node_port(int32_t *port, const Core__Service *holder) {
+    if (!*port || !has_node_port(holder, *port)) return false;
+    *port = 0;
+    return true;
+}
+
+static bool free_node_ports_of(Core__Service *service, const Core__Service *holder) {
+    bool has_freed = free_node_port(&service->spec->healthchecknodeport, holder);
+    for (size_t i = 0; i < service->spec->n_ports; i++)
+        has_freed |= free_node_port(&service->spec->ports[i]->nodeport, holder);
+    return has_freed;
+}
+
+bool restore_object_free_node_ports(Core__Service *service) {
+    return free_node_ports_of(service, service);
+}
+
+restore_freed_t restore_object_free_taken(Core__Service *service, ProtobufCMessage *const *others,
+                                          size_t len) {
+    restore_freed_t freed = {};
+    for (size_t i = 0; i < len; i++) {
+        const Core__Service *other = (const Core__Service *)others[i];
+        freed.node_ports |= free_node_ports_of(service, other);
+        for (size_t k = 0; k < other->spec->n_clusterips; k++)
+            if (REPEATED_HAS(service->spec, clusterips, other->spec->clusterips[k]))
+                freed.cluster_ips |= restore_object_free_cluster_ips(service);
     }
-    // These install into a namespace that they name, and uninstall there when they are deleted.
-    if (kind_is_custom(o->kind) &&
-        kind_has_word("HelmChart HelmRelease Kustomization Application ApplicationSet",
-                      o->kind->name) &&
-        kind_has_word(
-            "helm.cattle.io helm.toolkit.fluxcd.io kustomize.toolkit.fluxcd.io argoproj.io",
-            o->kind->group))
-        return false;
-    return !is_kind(o, "Secret") ||
-           !has_prefix(object_meta_read(o->message)->name, "sh.helm.release.");
+    return freed;
 }
 
 bool restore_object_is_retained(const Core__PersistentVolume *volume) {

@@ -30,12 +30,20 @@ restore_turn_t restore_turn(const restore_object_t *o);
 // Removes what ties the object to its former life, and moves it into the namespace `ns`. A
 // Namespace gets that name, and keeps its first UID and creation time in annotations.
 void restore_object_prepare(arena_t *arena, const restore_object_t *o, const char *ns);
-// Removes the addresses and node ports of a Service, which another one may have by now. Returns
-// false for other kinds.
-bool restore_object_free_addresses(const restore_object_t *o);
-// Removes what would let a copy in another namespace act on the original. Returns false if the
-// object cannot be such a copy, such as a release of Helm.
-bool restore_object_make_copy(const restore_object_t *o);
+// Returns true if the older of two such objects gets a host or path that both name.
+bool restore_object_claims_hosts(const kind_t *kind);
+
+typedef struct {
+    bool cluster_ips, node_ports;
+} restore_freed_t;
+
+// Removes only those cluster IPs and node ports of a Service that one of the others has by now.
+restore_freed_t restore_object_free_taken(Core__Service *service, ProtobufCMessage *const *others,
+                                          size_t len);
+// These two remove all, and return false if there was none.
+bool restore_object_free_cluster_ips(Core__Service *service);
+bool restore_object_free_node_ports(Core__Service *service);
+
 bool restore_object_is_retained(const Core__PersistentVolume *volume); // by its reclaim policy
 // Lets the claim get a new built-in volume on this node, or on any if it is NULL.
 void restore_object_unbind(arena_t *arena, ProtobufCMessage *claim, const char *node);

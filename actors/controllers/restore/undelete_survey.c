@@ -64,7 +64,7 @@ static bool is_owned_by_plan(const undelete_survey_t *u, const ProtobufCMessage 
 // A user may have tied any object to the deleted one, such as a RoleBinding for itself.
 static bool follows_owner(const undelete_survey_t *u, const kind_t *kind) {
     return u->target.kind == &customresourcedefinition_kind || kind == &secret_kind ||
-           kind == &configmap_kind || kind == &persistentvolumeclaim_kind;
+           kind == &configmap_kind || kind == &persistentvolumeclaim_kind || kind == &service_kind;
 }
 
 static err_t check_volume(const Core__PersistentVolume *volume, why_t *why) {

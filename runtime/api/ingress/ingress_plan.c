@@ -1,4 +1,5 @@
 #include "runtime/api/ingress/ingress_plan.h"
+#include "runtime/api/helpers/troupe/object_age.h"
 #include "runtime/api/check.h"
 #include "runtime/api/ingress/ingress_annotations.h"
 #include "runtime/api/ingress/ingress_fence.h"
@@ -495,12 +496,8 @@ static void survey(ingress_planner_t *p, const Networking__Ingress *ingress) {
 }
 
 static int age_order(const void *left, const void *right) {
-    const Meta__ObjectMeta *a = meta_of(*(const Networking__Ingress *const *)left);
-    const Meta__ObjectMeta *b = meta_of(*(const Networking__Ingress *const *)right);
-    int64_t a_ms = time_wall_ms(a->creationtimestamp), b_ms = time_wall_ms(b->creationtimestamp);
-    if (a_ms != b_ms) return a_ms < b_ms ? -1 : 1;
-    int order = strcmp(or_empty(a->namespace_), or_empty(b->namespace_));
-    return order ? order : strcmp(or_empty(a->name), or_empty(b->name));
+    return object_age_compare(meta_of(*(const Networking__Ingress *const *)left),
+                              meta_of(*(const Networking__Ingress *const *)right));
 }
 
 ingress_plan_t ingress_plan(arena_t *arena, const ingress_view_t *view) {

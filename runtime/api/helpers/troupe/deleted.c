@@ -28,14 +28,23 @@ static bool is_scaled_away(const kind_t *k, const ProtobufCMessage *object, cons
            has_suffix(or_empty(object_meta_read(object)->name), pod);
 }
 
-// An operator cannot make the password of a database again, nor its data.
+static bool is_reached_from_outside(const kind_t *k, const ProtobufCMessage *object) {
+    const Core__ServiceSpec *spec =
+        k == &service_kind ? ((const Core__Service *)object)->spec : NULL;
+    return spec && kind_has_word("LoadBalancer NodePort", spec->type ? spec->type : "ClusterIP");
+}
+
+// An operator cannot make the password of a database again, nor its data. A Service that it makes
+// again has other addresses and node ports.
 bool deleted_is_kept(const kind_t *stored, const ProtobufCMessage *object) {
     const Meta__OwnerReference *owner = object_controller(object);
     if (stored == &namespace_kind) return true; // its objects need it
     if (is_made_by_cluster(stored, object)) return false;
-    return !owner || (is_kind(stored, "Secret ConfigMap PersistentVolumeClaim") &&
-                      (!streq(or_empty(owner->kind), "Pod") ||
-                       is_scaled_away(stored, object, or_empty(owner->name))));
+    if (!owner) return true;
+    if (streq(or_empty(owner->kind), "Pod"))
+        return is_scaled_away(stored, object, or_empty(owner->name));
+    return is_kind(stored, "Secret ConfigMap PersistentVolumeClaim") ||
+           is_reached_from_outside(stored, object);
 }
 
 bool deleted_ends_late(const kind_t *stored, const ProtobufCMessage *object, int64_t now_wall_ms) {

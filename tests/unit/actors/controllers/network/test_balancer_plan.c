@@ -361,20 +361,20 @@ static const char *address_of(size_t service) {
 
 #define FORMER(ip) "metadata.annotations[" LOAD_BALANCER_FORMER_KEY "]=" ip ";"
 
-Test(balancer_plan, a_restored_service_gets_its_former_address_if_that_is_free)
+Test(balancer_plan, a_restored_service_waits_for_its_former_address)
 {
-    balancer_plan_t plan;
     set("10.0.0.240-10.0.0.250");
     add("holder", "");
     apply();
     add("any", "");
     add("one", FORMER("10.0.0.241"));
     add("late", FORMER("10.0.0.240") "spec.ports[0].port=81");
-    balancer_plan(&world.view, &world.arena, &plan);
-    cr_assert_eq(plan.warnings_len, 1);
-    cr_expect_eq(plan.warnings[0].service, world.services[3]);
     apply();
     cr_expect_str_eq(address_of(2), "10.0.0.241");
+    cr_expect_str_eq(load_balancer_condition(world.services[3])->reason, "AddressNotAvailable");
+    object_set_annotation(&world.arena, &world.services[3]->base, LOAD_BALANCER_FORMER_KEY,
+                          "10.7.7.7");
+    apply();
     cr_expect_str_eq(address_of(3), "10.0.0.243");
     object_set_annotation(&world.arena, &world.services[3]->base, LOAD_BALANCER_FORMER_KEY,
                           "10.0.0.249");

@@ -1,8 +1,7 @@
 // What an object keeps when it is created again.
 #include "actors/controllers/restore/restore_object.h"
-#include "k8s/apps_v1.pb-c.h"
 #include "k8s/core_v1.pb-c.h"
-#include "runtime/api/custom.h"
+#include "runtime/api/helpers/troupe/object_age.h"
 #include "runtime/client/load_balancer.h"
 #include "support/build.h"
 #include "support/leaks.h"
@@ -70,32 +69,46 @@ Test(restore_object, a_workload_whose_pods_will_differ_is_named)
     ASSERT_NO_LEAKS();
 }
 
-Test(restore_object, a_copy_lacks_what_installs_into_the_original_namespace)
+Test(restore_object, a_service_loses_only_what_another_one_has)
 {
-    static const char *const groups[] = {"helm.cattle.io", "example.com"};
+    static const struct {
+        const char *other;
+        bool keeps_ip;
+        int32_t first_port;
+    } rows[] = {{"spec.clusterIPs[0]=10.96.0.5", false, 30001},
+                {"spec.clusterIPs[0]=10.96.0.6; spec.ports[0].nodePort=30001", true, 0},
+                {"spec.healthCheckNodePort=30001", true, 0},
+                {"spec.ports[0].nodePort=30009", true, 30001}};
     CLEANUP(arena_done) arena_t arena = {0};
-    for (size_t i = 0; i < LENGTH_OF(groups); i++) {
-        Api__Kind definition = API__KIND__INIT;
-        custom_kind_t kind = {0};
-        definition.group = groups[i];
-        definition.version = "v1";
-        definition.kind = "HelmChart";
-        definition.plural = "helmcharts";
-        cr_assert_eq(custom_kind(&arena, &definition, &kind, &(why_t){0}), ERR_OK);
-        const restore_object_t o = {&kind.row, build(&arena, kind.row.type, "metadata.name=a")};
-        cr_expect_eq(restore_object_make_copy(&o), i == 1, "%s", groups[i]);
-        custom_kind_done(&kind);
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        Core__Service *s = build(&arena, service_kind.type,
+                                 "spec.clusterIP=10.96.0.5; spec.clusterIPs[0]=10.96.0.5;"
+                                 "spec.ports[0].nodePort=30001; spec.ports[1].nodePort=30002");
+        ProtobufCMessage *other = build(&arena, service_kind.type, rows[i].other);
+        const restore_freed_t freed = restore_object_free_taken(s, &other, 1);
+        cr_expect_eq(!!s->spec->clusterip, rows[i].keeps_ip, "row %zu", i);
+        cr_expect_eq(s->spec->ports[0]->nodeport, rows[i].first_port, "row %zu", i);
+        cr_expect_eq(s->spec->ports[1]->nodeport, 30002);
+        cr_expect(freed.cluster_ips == !rows[i].keeps_ip && freed.node_ports == !rows[i].first_port);
     }
 }
 
-Test(restore_object, a_copy_takes_no_port_of_a_node)
+// Each restore creates both in one second, where the name would decide.
+Test(restore_object, the_older_of_two_ingresses_stays_the_older_one)
 {
     CLEANUP(arena_done) arena_t arena = {0};
-    Apps__Deployment *d = build(&arena, deployment_kind.type,
-                                "spec.template.spec.containers[0].ports[0].hostPort=80");
-    const restore_object_t o = {.kind = &deployment_kind, .message = &d->base};
-    cr_expect(restore_object_make_copy(&o));
-    cr_expect_eq(d->spec->template_->spec->containers[0]->ports[0]->hostport, 0);
-    d->spec->template_->spec->hostnetwork = true;
-    cr_expect_not(restore_object_make_copy(&o));
+    ProtobufCMessage *both[] = {
+        build(&arena, ingress_kind.type, "metadata.name=z; metadata.creationTimestamp.seconds=9"),
+        build(&arena, ingress_kind.type, "metadata.name=a; metadata.creationTimestamp.seconds=10")};
+    Meta__Time *now = build(&arena, &meta__time__descriptor, "seconds=500");
+    for (int restores = 0; restores < 2; restores++) {
+        for (size_t i = 0; i < LENGTH_OF(both); i++) {
+            restore_object_prepare(
+                &arena, &(restore_object_t){.kind = &ingress_kind, .message = both[i]}, "shop");
+            object_meta(&arena, both[i])->creationtimestamp = now;
+        }
+        cr_expect_lt(object_age_compare(object_meta_read(both[0]), object_meta_read(both[1])), 0);
+    }
+    object_meta(&arena, both[1])->namespace_ = "other";
+    cr_expect_gt(object_age_compare(object_meta_read(both[0]), object_meta_read(both[1])), 0);
 }
