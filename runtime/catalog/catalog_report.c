@@ -82,6 +82,12 @@ static void add_backup(arena_t *arena, const Catalog__Catalog *c, const Catalog_
         row.volumes++;
         add_copy(&row, r, entry);
     }
+    CATALOG_EACH(gap, backup, gaps) {
+        if (!is_in_part(gap->owner, part)) continue;
+        row.volumes++;
+        row.is_incomplete = true;
+        add_note(&row, gap->owner, gap->what);
+    }
     if (!catalog_knows_volumes(backup)) {
         row.is_unknown = true;
         add_note(&row, "its volumes", "not recorded");

@@ -349,7 +349,7 @@ PROBLEM_ROW(RESTORE_FAILED, "RestoreFailed", WARNING, "operation",
             "{name} has failed: {cause}",
             "When the cause is gone, start another restore. It leaves the objects alone that exist.")
 PROBLEM_ROW(POD_STUCK, "PodStuck", WARNING, "pod",
-            "Pod {name} has a claim, and does not start on {node}",
+            "Pod {name} has a claim or a hostPath, and does not start on {node}",
             "Its events say why: troupectl describe pod -n {value} {object}")
 PROBLEM_ROW(REPLICA_UNAVAILABLE, "ReplicaUnavailable", ERROR, "claim",
             "Claim {name}: {cause}",
@@ -406,6 +406,10 @@ PROBLEM_ROW(COPY_FAILED, "CopyFailed", WARNING, "claim",
 PROBLEM_ROW(COPY_TORN, "CopyTorn", WARNING, "claim",
             "The last copy of {name} is not of one moment: a program kept writing",
             "Stop that program, or give its pod troupe.io/before-backup. Then: sudo troupe backup")
+PROBLEM_ROW(NOT_IN_BACKUP, "NotInBackup", WARNING, "namespace",
+            "No backup has {object}, which {name} uses",
+            "Move the data to a claim of a built-in class, or the image to a registry. If you "
+            "keep a copy yourself, or need none: troupectl annotate {value}")
 
 // ---- Only in troupe check -----------------------------------------------------------------------
 PROBLEM_ROW(DATA_UNUSABLE, "DataUnusable", ERROR, "data",

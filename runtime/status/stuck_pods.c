@@ -4,9 +4,12 @@
 #include "runtime/problems/problem_table.h"
 #include "runtime/status/cluster_status.h"
 
-static bool has_claim(arena_t *arena, const Core__Pod *pod) {
-    for (size_t i = 0; i < pod->spec->n_volumes; i++)
-        if (pod_claim_name(arena, pod, pod->spec->volumes[i])) return true;
+static bool has_data(arena_t *arena, const Core__Pod *pod) {
+    for (size_t i = 0; i < pod->spec->n_volumes; i++) {
+        const Core__Volume *v = pod->spec->volumes[i];
+        if (pod_claim_name(arena, pod, v) || (v->volumesource && v->volumesource->hostpath))
+            return true;
+    }
     return false;
 }
 
@@ -42,7 +45,7 @@ void stuck_pods_find(ProtobufCMessage *const *pods, size_t len,
         const Core__Pod *pod = (const Core__Pod *)pods[i];
         const Meta__ObjectMeta *meta = pod->metadata;
         const char *node = or_empty(pod->spec->nodename);
-        if (is_stuck(pod, now_wall_ms) && has_claim(out->arena, pod) &&
+        if (is_stuck(pod, now_wall_ms) && has_data(out->arena, pod) &&
             status_ready_node(nodes, nodes_len, node))
             PROBLEMS_REPORT(out, PROBLEM_POD_STUCK,
                             .name = arena_printf(out->arena, "%s/%s", meta->namespace_, meta->name),

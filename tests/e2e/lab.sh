@@ -212,7 +212,7 @@ kill_actors() { on "${1:-m1}" sh -c 'kill -9 $(pgrep -f "^troupe actor-process")
 images() { # made once, kept between runs of the tests
     local dir=${TROUPE_TEST_IMAGES:-$here/build/images}
     "$here/scripts/images" "$dir" > "$WORK/images.log" 2>&1 || { cat "$WORK/images.log"; return 1; }
-    for h in "${HOSTS[@]}"; do mkdir -p "$WORK/$h/data/images" && cp -n "$dir"/*.tar "$WORK/$h/data/images/" && switches_on_images "$h"; done
+    for h in "${HOSTS[@]}"; do mkdir -p "$WORK/$h/data/images" && cp -n "$dir"/*.tar "$WORK/$h/data/images/" && touch "$WORK/$h/data/images/.nobackup" && switches_on_images "$h"; done
 }
 
 # Most scripts need one machine only: m1 does everything.

@@ -175,6 +175,7 @@ static const handler_t handlers[] = {
     {&node__host_measure_reply__descriptor, modules_on_reply},
     {&cri__image_fs_info_response__descriptor, modules_on_reply},
     {&cri__list_images_response__descriptor, modules_on_reply},
+    {&node__imported_images__descriptor, modules_on_reply},
     {&cri__pull_image_response__descriptor, modules_on_reply},
     {&cri__remove_image_response__descriptor, modules_on_reply},
     {&actor__stream_end__descriptor, modules_on_stream_end},

@@ -4,21 +4,24 @@
 //     ListImages ─► ListContainers ─► RemoveImage ─► HostSupply ─► ListImages …
 //
 // The disk is measured after each image: the runtime reports compressed sizes, and images share
-// layers.
+// layers. After each list, the Node's annotation gets the images that are imported here.
 #include "actors/kubelet/agent/kubelet_state.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/troupe/host_data.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"
+#include "runtime/format/json_writer.h"
 
 enum {
     LIST_DELAY_MS = 2000, // pods that start together cause one list
     PAUSE_MS = 60 * 1000, // after a list without an image to delete
     PAUSE_UNDER_PRESSURE_MS = 10 * 1000,
     REMOVE_TIMEOUT_MS = 2 * 60 * 1000,
+    IMPORTED_MAX_BYTES = 64 << 10, // all annotations of an object may have 256 KiB
 };
 
-enum { TAG_LIST, TAG_REMOVE };
+enum { TAG_LIST, TAG_REMOVE, TAG_IMPORTED };
 
 typedef struct {
     image_gc_t gc;
@@ -87,6 +90,32 @@ static void set_list_unreadable(actor_t *me, bool is_unreadable) {
     k->is_list_unreadable = is_unreadable;
 }
 
+// ---- imported images ----------------------------------------------------------------------------
+static void list_imported(actor_t *me) {
+    kubelet_ask_runtime(me, msg_new(actor_arena(me), &node__list_imported__descriptor),
+                        module_tag(MODULE_IMAGES, TAG_IMPORTED));
+}
+
+static void on_imported(actor_t *me, const message_t *msg, const void *body) {
+    const kubelet_t *self = actor_state(me);
+    const Node__ImportedImages *all = body;
+    const record_t *node = informer_get(self->node, NULL, actor_name(me));
+    text_t names = {.arena = actor_arena(me)};
+    for (size_t i = 0; i < all->n_names && names.len < IMPORTED_MAX_BYTES; i++)
+        text_addf(&names, "%s%.300s", i ? "," : "", all->names[i]);
+    if (!node) return actor_timer(me, msg->tag, KUBELET_RETRY_MS);
+    if (streq(or_empty(object_annotation(node->object, HOST_DATA_IMAGES_KEY)), text_str(&names)))
+        return;
+    api_patch(me, kubelet_node_kind(), NULL, node->name, NULL, API__PATCH__TYPE__MERGE,
+              json_printf(names.arena,
+                          "{'metadata':{'annotations':{'" HOST_DATA_IMAGES_KEY "':%s}}}",
+                          names.len ? json_printf(names.arena, "'%s'", names.at) : "null"),
+              0, msg->tag);
+}
+
+static void on_annotated(actor_t *me, const message_t *msg, const void *body) {}
+
+// ---- lists --------------------------------------------------------------------------------------
 static void on_list(actor_t *me, const message_t *msg, const void *body) {
     kubelet_t *self = actor_state(me);
     kubelet_images_t *k = module_state(me, MODULE_IMAGES);
@@ -96,6 +125,7 @@ static void on_list(actor_t *me, const message_t *msg, const void *body) {
     blob_unref(&self->image_status);
     self->image_status = status;
     set_list_unreadable(me, false);
+    list_imported(me);
     k->list = blob_ref(msg->body);
     kubelet_ask_runtime(me, msg_new(actor_arena(me), &cri__list_containers_request__descriptor),
                         module_tag(MODULE_IMAGES, TAG_LIST));
@@ -164,6 +194,7 @@ static void on_removed(actor_t *me, const message_t *msg, const void *body) {
 
 static void on_failure(actor_t *me, const message_t *msg, const module_failure_t *failure) {
     kubelet_images_t *k = module_state(me, MODULE_IMAGES);
+    if (tag_id(msg->tag) == TAG_IMPORTED) return actor_timer(me, msg->tag, PAUSE_MS);
     if (tag_id(msg->tag) == TAG_REMOVE)
         log_warn(actor_address(me), "cannot delete an image: %s",
                  api_failure(actor_arena(me), failure->body).why);
@@ -174,7 +205,7 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     blob_unref(&k->list);
 }
 
-static void on_timer(actor_t *me, uint64_t id) { list_images(me); }
+static void on_timer(actor_t *me, uint64_t id) { (id == TAG_IMPORTED ? list_imported : list_images)(me); }
 
 static void stop(actor_t *me) {
     kubelet_t *self = actor_state(me);
@@ -190,5 +221,7 @@ const module_t kubelet_images_module = {
     .on_timer = on_timer,
     .replies = {{&cri__list_images_response__descriptor, on_list},
                 {&cri__list_containers_response__descriptor, on_containers},
-                {&cri__remove_image_response__descriptor, on_removed}},
+                {&cri__remove_image_response__descriptor, on_removed},
+                {&node__imported_images__descriptor, on_imported},
+                {&api__reply__descriptor, on_annotated}},
     .on_failure = on_failure};

@@ -37,10 +37,14 @@ void kubelet_on_await_rules(actor_t *me, const message_t *msg, const void *body)
 
 void kubelet_on_read_image(actor_t *me, const message_t *msg, const void *body) {
     const kubelet_t *self = actor_state(me);
-    if (streq(msg->from, self->runtime_address))
-        relay(me, msg, body, or_empty(((const Node__ReadImage *)body)->master), RELAYS_MAX);
-    else
-        relay(me, msg, body, self->runtime_address, IMAGE_RELAYS_MAX);
+    const Node__ReadImage *request = body;
+    if (streq(msg->from, self->runtime_address)) {
+        relay(me, msg, body, or_empty(request->master), RELAYS_MAX);
+        return;
+    }
+    // Another node uses an image of the folder, which may be new there.
+    if (request->is_manifest && request->length) kubelet_images_changed(me);
+    relay(me, msg, body, self->runtime_address, IMAGE_RELAYS_MAX);
 }
 
 static void on_reply(actor_t *me, const message_t *msg, const void *body) {

@@ -75,6 +75,18 @@ static void on_find_in_folder(actor_t *me, const message_t *msg, const void *bod
         master_images_find(&self->master_images, msg, image);
 }
 
+static void on_list_imported(actor_t *me, const message_t *msg, const void *body) {
+    runtime_t *self = actor_state(me);
+    arena_t *arena = actor_arena(me);
+    const Node__ImportedImages *all = self->registry
+                                          ? registry_imported(self->registry, arena)
+                                          : msg_new(arena, &node__imported_images__descriptor);
+    if (all)
+        actor_reply(me, msg, &all->base);
+    else
+        actor_fail(me, msg, ERR_UNAVAILABLE, "the images folder hangs");
+}
+
 static void on_read_image(actor_t *me, const message_t *msg, const void *body) {
     runtime_t *self = actor_state(me);
     const Node__ImagePart *part =
@@ -370,6 +382,7 @@ static const handler_t handlers[] = {
     {&node__set_pod_range__descriptor, on_set_pod_range, FROM, false},
     {&node__set_pod_network__descriptor, on_set_pod_network, FROM, false},
     {&node__find_in_folder__descriptor, on_find_in_folder, FROM, false},
+    {&node__list_imported__descriptor, on_list_imported, FROM, false},
     {&node__abandon_pulls__descriptor, cri_calls_on_abandon, FROM, false},
     {&node__read_image__descriptor, on_read_image, FROM, false},
     {&node__image_part__descriptor, on_image_part, NULL, false},

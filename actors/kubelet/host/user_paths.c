@@ -5,6 +5,7 @@
 #include "actors/kubelet/logs/log_files.h"
 #include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
+#include "actors/kubelet/volumes/lost_paths.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "runtime/base/fs.h"
@@ -123,6 +124,8 @@ err_t user_paths_prepare(side_work_t *work) {
         if (step->volume && !step->volume->is_replicated)
             err = volume_sweep_prepare(step->path, step->volume, &work->why);
         if (!err) err = guard_disk(work, step);
+        if (!err && step->kind == NODE__HOST_STEP__KIND__REQUIRE)
+            err = lost_paths_check(work->data_dir, step->path, step->host_path_type, &work->why);
         if (!err) err = host_prepare(&one, work->mounts_of, &work->why);
         // Once the volume counts as used, a folder that a power cut has lost is not made again.
         if (!err && step->kind == NODE__HOST_STEP__KIND__VOLUME && !step->must_exist)

@@ -1,7 +1,9 @@
 #include "actors/kubelet/runtime/registry.h"
 #include "actors/kubelet/images/docker_archive.h"
 #include "actors/kubelet/runtime/unpacker.h"
+#include "runtime/api/helpers/troupe/host_data.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/base/str_list.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/base/map.h"
@@ -373,6 +375,22 @@ static void refresh(registry_t *r) {
 const char *registry_find_hang(registry_t *r) {
     if (r->hangs) refresh(r);
     return r->hangs ? r->hang.text : NULL;
+}
+
+const Node__ImportedImages *registry_imported(registry_t *r, arena_t *arena) {
+    refresh(r);
+    if (r->hangs) return NULL;
+    Node__ImportedImages all = {.base.descriptor = &node__imported_images__descriptor,
+                                .names = ARENA_ARRAY(arena, const char *, map_len(&r->images) + 1)};
+    const bool is_kept_elsewhere =
+        !access(arena_printf(arena, "%s/" HOST_DATA_NO_BACKUP, r->dirs[0]), F_OK);
+    const char *name;
+    void *manifest;
+    for (size_t at = 0; !is_kept_elsewhere && map_next(&r->images, &at, &name, &manifest);)
+        if (!((const manifest_ref_t *)manifest)->is_installed)
+            all.names[all.n_names++] = arena_strdup(arena, name);
+    str_list_sort(all.names, all.n_names);
+    return arena_dup(arena, &all, sizeof all);
 }
 
 bool registry_has(registry_t *r, const char *ref) {

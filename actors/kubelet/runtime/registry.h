@@ -59,6 +59,9 @@ int64_t registry_timeout_ms(
     const registry_t *registry); // until registry_serve must be called anyway; -1: not
 // Is this image in the folder? `ref` as a pod names it ("nginx", "docker.io/library/nginx:1").
 bool registry_has(registry_t *registry, const char *ref);
+// Returns the sorted names of the images in the user's folder; none if it has HOST_DATA_NO_BACKUP.
+// NULL: the folder hangs.
+const Node__ImportedImages *registry_imported(registry_t *registry, arena_t *arena);
 // Returns a message if the images folder hung at its last use, and still does. Else NULL.
 const char *registry_find_hang(registry_t *registry);
 // Returns the sorted names of the images in a plain tar file. The list ends with NULL.

@@ -9,7 +9,7 @@
 typedef struct {
     arena_t *arena;
     const sealed_keys_t *keys;
-    const char *ns; // NULL: all claims and volumes
+    const char *ns; // NULL: all objects of the kinds in backup_gaps_view_t
     VEC(Steps__PartObject *) all;
 } object_reader_t;
 
@@ -24,7 +24,9 @@ static bool is_volume_of(arena_t *page, bytes_t value, const char *ns) {
 static bool is_wanted(arena_t *page, const char *ns, const kind_t *kind, const char *key,
                       const char *path) {
     if (kind == &persistentvolume_kind) return true;
-    if (!ns) return kind == &persistentvolumeclaim_kind;
+    if (!ns)
+        return kind == &persistentvolumeclaim_kind || kind == &pod_kind || kind == &node_kind ||
+               kind == &namespace_kind;
     const char *part = arena_printf(page, "/%s/", ns), *name = strrchr(key, '/');
     if (!kind) return has_suffix(arena_strndup(page, key, (size_t)(name + 1 - key)), part);
     return kind->namespaced ? has_prefix(path - 1, part)
@@ -74,26 +76,38 @@ err_t backup_objects_read(arena_t *arena, const char *path, const snapshot_conte
     return err;
 }
 
-err_t backup_objects_read_volumes(arena_t *arena, const char *path, covered_volumes_t *ret,
-                                  why_t *why) {
-    snapshot_content_t file;
-    Steps__PartContent *all = NULL;
-    err_t err = snapshot_verify(arena, path, &file, why);
-    if (!err) err = backup_objects_read(arena, path, &file, NULL, &all, why);
-    if (err) return err;
-    ProtobufCMessage **volumes = ARENA_ARRAY(arena, ProtobufCMessage *, all->n_objects + 1);
-    ProtobufCMessage **claims = ARENA_ARRAY(arena, ProtobufCMessage *, all->n_objects + 1);
-    size_t volumes_len = 0, claims_len = 0;
+static err_t decode_all(arena_t *arena, const Steps__PartContent *all, const kind_t *kind,
+                        backup_gaps_list_t *ret, why_t *why) {
+    ProtobufCMessage **objects = ARENA_ARRAY(arena, ProtobufCMessage *, all->n_objects + 1);
+    *ret = (backup_gaps_list_t){.at = objects};
     for (size_t i = 0; i < all->n_objects; i++) {
         const Steps__PartObject *o = all->objects[i];
-        const bool is_claim = has_prefix(o->place, persistentvolumeclaim_kind.plural);
-        ProtobufCMessage *object =
-            object_decode_stored(arena,
-                                 is_claim ? &persistentvolumeclaim_kind : &persistentvolume_kind,
-                                 (bytes_t){o->value.data, o->value.len});
-        if (!object) return why_set(why, ERR_CORRUPT, "%s cannot be read", o->place);
-        *(is_claim ? &claims[claims_len++] : &volumes[volumes_len++]) = object;
+        const bytes_t key = bytes_of_str(arena_printf(arena, KEYS_REGISTRY "%s", o->place));
+        if (keys_kind(&scheme_compiled, key, &(bytes_t){}) != kind) continue;
+        objects[ret->len] = object_decode_stored(arena, kind, (bytes_t){o->value.data, o->value.len});
+        if (objects[ret->len])
+            ret->len++;
+        else if (kind == &persistentvolume_kind || kind == &persistentvolumeclaim_kind)
+            return why_set(why, ERR_CORRUPT, "%s cannot be read", o->place);
     }
-    *ret = volume_coverage_of(arena, volumes, volumes_len, claims, claims_len);
+    return ERR_OK;
+}
+
+err_t backup_objects_read_volumes(arena_t *arena, const char *path, covered_volumes_t *ret,
+                                  backup_gaps_t *ret_gaps, why_t *why) {
+    snapshot_content_t file;
+    Steps__PartContent *all = NULL;
+    backup_gaps_view_t view;
+    err_t err = snapshot_verify(arena, path, &file, why);
+    if (!err) err = backup_objects_read(arena, path, &file, NULL, &all, why);
+    if (!err) err = decode_all(arena, all, &persistentvolume_kind, &view.volumes, why);
+    if (!err) err = decode_all(arena, all, &persistentvolumeclaim_kind, &view.claims, why);
+    if (!err) err = decode_all(arena, all, &pod_kind, &view.pods, why);
+    if (!err) err = decode_all(arena, all, &node_kind, &view.nodes, why);
+    if (!err) err = decode_all(arena, all, &namespace_kind, &view.namespaces, why);
+    if (err) return err;
+    *ret = volume_coverage_of(arena, view.volumes.at, view.volumes.len, view.claims.at,
+                              view.claims.len);
+    *ret_gaps = backup_gaps_find(arena, &view);
     return ERR_OK;
 }

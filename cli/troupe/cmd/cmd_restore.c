@@ -5,6 +5,7 @@
 // (former_master.h). The steps are in an order that can be repeated:
 //
 //     DATA/pki ─► the store ─► the other files ─► DATA/last-start.yaml ─► start
+#include "actors/kubelet/volumes/lost_paths.h"
 #include "actors/machines/machine_files.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/admin_api.h"
@@ -377,6 +378,7 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
     err_t err = backup_files_restore(job->arena, files, vars, "pki/", why);
     // A trial may also begin with the configuration of the real master, or of an earlier trial.
     if (!err) err = fs_replace(held, "", 0, 0600, why);
+    if (!err) err = lost_paths_mark(vars->data, why);
     if (!err) err = write_store(job, why);
     if (!err && !data_record_is_in_config(vars))
         err = backup_source_write(vars, job->content.header.made_ms, job->content.header.cluster_id,

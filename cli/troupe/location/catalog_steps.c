@@ -266,6 +266,19 @@ static err_t check_read_back(const catalog_job_t *job, why_t *why) {
     return ERR_OK;
 }
 
+static const char *describe_backup(const catalog_job_t *job) {
+    const Catalog__Copy *own = catalog_backup(job->catalog.at, job->backup->sent_name);
+    const size_t len = own ? own->n_gaps : 0;
+    text_t note = {.arena = job->arena};
+    text_addf(&note, "in the backup repository as %s", job->backup->sent_name);
+    for (size_t i = 0; i < len && i < PROBLEM_LINES_PER_ID_MAX; i++)
+        text_addf(&note, "%s %s of %s", i ? "," : ", but WITHOUT", own->gaps[i]->what,
+                  own->gaps[i]->owner);
+    if (len > PROBLEM_LINES_PER_ID_MAX) text_add(&note, ", and more");
+    if (len) text_add(&note, "; `sudo troupe status` says what to do");
+    return note.at;
+}
+
 err_t catalog_step_record(const node_step_t *step, const location_t *l,
                           const backup_config_t *config, why_t *why) {
     catalog_job_t job;
@@ -278,9 +291,7 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
     if (!err) err = location_catalog_write(&job.catalog, why);
     if (!err) err = delete_all_expired(&job, why);
     if (!err) err = check_read_back(&job, why);
-    if (!err)
-        step->result->note =
-            arena_printf(job.arena, "in the backup repository as %s", job.backup->sent_name);
+    if (!err) step->result->note = describe_backup(&job);
     return end_job(&job, err, why);
 }
 

@@ -202,12 +202,31 @@ err_t location_catalog_open_for(location_catalog_t *c, catalog_choice_t choice, 
 }
 
 // ---- the volumes of a backup --------------------------------------------------------------------
-static err_t add_volumes(arena_t *arena, Catalog__Catalog *c, const char *plain, const char *name,
-                         why_t *why) {
+// No namespace may fill the catalog, or hide the gaps of the others.
+static void add_gaps(arena_t *arena, Catalog__Copy *backup, backup_gaps_t gaps) {
+    constexpr size_t OF_OWNER_MAX = 20;
+    constexpr int WHAT_MAX_BYTES = 300;
+    backup->gaps = ARENA_ARRAY(arena, Catalog__Gap *, gaps.len + 1);
+    backup->n_gaps = 0;
+    for (size_t i = 0, of_owner = 0; i < gaps.len; i++) {
+        of_owner = i && streq(gaps.at[i].owner, gaps.at[i - 1].owner) ? of_owner + 1 : 0;
+        if (of_owner >= OF_OWNER_MAX) continue;
+        Catalog__Gap *gap = msg_new(arena, &catalog__gap__descriptor);
+        gap->owner = arena_strdup(arena, gaps.at[i].owner);
+        gap->what = problem_escape(arena, arena_printf(arena, "%.*s", WHAT_MAX_BYTES, gaps.at[i].what));
+        backup->gaps[backup->n_gaps++] = gap;
+    }
+}
+
+static err_t add_volumes(arena_t *arena, Catalog__Catalog *c, const char *plain,
+                         Catalog__Copy *backup, why_t *why) {
+    const char *name = catalog_backup_name(arena, backup->label);
+    backup_gaps_t gaps;
     CLEANUP(arena_done) arena_t scratch = {0};
     covered_volumes_t all;
-    const err_t err = backup_objects_read_volumes(&scratch, plain, &all, why);
+    const err_t err = backup_objects_read_volumes(&scratch, plain, &all, &gaps, why);
     if (err) return err;
+    add_gaps(arena, backup, gaps);
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++) {
         if (!v->is_wanted || !volume_local_folder(v->volume)) continue;
         const char *repository = catalog_name_of(arena, volume_local_folder(v->volume));
@@ -225,20 +244,27 @@ static const char *volumes_path(arena_t *arena, const topology_vars_t *vars) {
 void location_catalog_note_volumes(arena_t *arena, const topology_vars_t *vars, const char *plain,
                                    const char *path) {
     Catalog__Catalog *one = catalog_new(arena);
-    const char *name = catalog_backup_name(arena, path);
+    Catalog__Copy *backup = msg_new(arena, &catalog__copy__descriptor);
     why_t why;
+    backup->label = path;
     one->number = 1;
-    one->snapshot = name;
-    if (add_volumes(arena, one, plain, name, &why)) return;
+    one->snapshot = catalog_backup_name(arena, path);
+    one->noted = backup;
+    if (add_volumes(arena, one, plain, backup, &why)) return;
     const bytes_t packed = msg_pack(arena, &one->base);
     (void)!fs_replace(volumes_path(arena, vars), packed.at, packed.len, 0600, NULL);
 }
 
 // Returns false if this master has not noted the volumes of that backup.
-static bool add_noted_volumes(const location_catalog_t *c, const char *name) {
+static bool add_noted_volumes(const location_catalog_t *c, Catalog__Copy *backup) {
     arena_t *arena = c->location->arena;
+    const char *name = catalog_backup_name(arena, backup->label);
     const Catalog__Catalog *one = read_own(arena, volumes_path(arena, c->location->vars));
     if (!streq(one->snapshot, name)) return false;
+    if (one->noted) {
+        backup->gaps = one->noted->gaps;
+        backup->n_gaps = one->noted->n_gaps;
+    }
     CATALOG_EACH(r, one, repositories)
         CATALOG_EACH(entry, r, entries)
             catalog_add_entry(arena, catalog_add_repository(arena, c->at, r->name), name)->claim =
@@ -249,14 +275,13 @@ static bool add_noted_volumes(const location_catalog_t *c, const char *name) {
 static err_t read_file(const location_catalog_t *c, Catalog__Copy *backup, why_t *why) {
     CLEANUP(close_fdp) int fd = -1;
     arena_t *arena = c->location->arena;
-    const char *name = catalog_backup_name(arena, backup->label);
     err_t err = location_files_get(c->location, backup->id, &fd, why);
     if (err) return err;
     const char *path = arena_printf(arena, "/proc/self/fd/%d", fd);
     const bool is_encrypted = backup_is_encrypted(path);
-    if (!is_encrypted) err = add_volumes(arena, c->at, path, name, why);
+    if (!is_encrypted) err = add_volumes(arena, c->at, path, backup, why);
     if (err) return err;
-    backup->source = is_encrypted && !add_noted_volumes(c, name) ? CATALOG__COPY__SOURCE__ENCRYPTED
+    backup->source = is_encrypted && !add_noted_volumes(c, backup) ? CATALOG__COPY__SOURCE__ENCRYPTED
                                                                  : CATALOG__COPY__SOURCE__FILE;
     return ERR_OK;
 }

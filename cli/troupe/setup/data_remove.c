@@ -22,6 +22,7 @@ static const char *const kept_folders[] = {DATA_VOLUMES, BACKUP_FOLDER, "images"
 // All that any release writes into the data folder. A user's disk may hold other files, too.
 static const char *const own_names[] = {
     ".part-*",
+    ".replaces-a-machine",
     "announce-address",
     "audit.log*",
     "backup-disk",

@@ -1,4 +1,5 @@
 #include "cli/troupe/setup/replacement.h"
+#include "actors/kubelet/volumes/lost_paths.h"
 #include "actors/machines/mark_file.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/admin/rebuild_wait.h"
@@ -188,7 +189,8 @@ err_t replacement_forget(const replacement_t *r, why_t *why) {
     (void)unlink(arena_printf(r->arena, "%s/" TWIN_MARK, r->vars->data));
     (void)unlink(arena_printf(r->arena, "%s/machines/" MARK_FILE, r->vars->config));
     successor_file_remove(r->vars);
-    return data_record_forget(r->vars, why);
+    const err_t err = lost_paths_mark(r->vars->data, why);
+    return err ? err : data_record_forget(r->vars, why);
 }
 
 // ---- volumes ------------------------------------------------------------------------------------

@@ -36,7 +36,8 @@ err_t replacement_begin(const replacement_t *r, join_answer_t *ret_answer, why_t
 // Moves the store and the keys of a master aside. Its next start gets them from the cluster with
 // this id, or from a successor of it.
 err_t replacement_set_aside(const replacement_t *r, const char *cluster, why_t *why) MUST_USE;
-// Removes what this machine has recorded about its former data.
+// Removes what this machine has recorded about its former data. An empty one gets the mark of
+// lost_paths.h.
 err_t replacement_forget(const replacement_t *r, why_t *why) MUST_USE;
 // Waits until a member votes. Has the cluster fetch the node's missing volumes, and prints each
 // result.

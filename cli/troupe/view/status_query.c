@@ -1,6 +1,7 @@
 #include "cli/troupe/view/status_query.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/timeouts_ops.h"
+#include "cli/troupe/backup/backup_gaps.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/dev/dev_folder.h"
@@ -136,7 +137,6 @@ static void ask_about_volumes(client_t *client, arena_t *arena, cluster_status_t
     err = admin_list(client, arena, &persistentvolumeclaim_kind, NULL, "", &claims, &why);
     if (was_read(status, "claims", err, &why))
         status->volumes = volume_coverage_of(arena, volumes.at, volumes.len, claims.at, claims.len);
-    if (!volumes.len) return;
     err = admin_list(client, arena, &pod_kind, NULL,
                      "spec.nodeName!=,status.phase!=Succeeded,status.phase!=Failed", &pods, &why);
     if (!was_read(status, "pods", err, &why)) return;
@@ -156,13 +156,32 @@ static void ask_about_operations(client_t *client, arena_t *arena, cluster_statu
     }
 }
 
+// The pod of a Job that has ended shows what the next one needs.
+static void ask_about_gaps(client_t *client, arena_t *arena, cluster_status_t *status) {
+    backup_gaps_view_t view = {
+        .nodes = {.at = (ProtobufCMessage *const *)status->nodes, .len = status->nodes_len},
+        .claims = {.at = status->volumes.claims, .len = status->volumes.claims_len}};
+    const kind_t *const kinds[] = {&pod_kind, &namespace_kind, &persistentvolume_kind};
+    backup_gaps_list_t *const lists[] = {&view.pods, &view.namespaces, &view.volumes};
+    for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
+        admin_list_t all;
+        why_t why;
+        const err_t err = admin_list(client, arena, kinds[i], NULL, "", &all, &why);
+        if (!was_read(status, kinds[i]->plural, err, &why)) return;
+        *lists[i] = (backup_gaps_list_t){.at = all.at, .len = all.len};
+    }
+    backup_gaps_report(backup_gaps_find(arena, &view), &status->own);
+}
+
 static void ask_about_backups(client_t *client, arena_t *arena, cluster_status_t *status) {
     void *map;
     why_t why;
     const err_t err = admin_get(client, arena, &configmap_kind, BACKUP_SUMMARY_NAMESPACE,
                                 BACKUP_SUMMARY_NAME, &map, &why);
-    if (err != ERR_NOT_FOUND && was_read(status, "state of the backup repository", err, &why))
-        status->repository = backup_summary_parse(arena, map);
+    if (err == ERR_NOT_FOUND || !was_read(status, "state of the backup repository", err, &why))
+        return;
+    status->repository = backup_summary_parse(arena, map);
+    ask_about_gaps(client, arena, status);
 }
 
 static void ask_about_settings(client_t *client, arena_t *arena, cluster_status_t *status) {

@@ -219,4 +219,4 @@ pod default plain; in_pod default plain 'echo own > /v/word'
 ctl delete pod plain > /dev/null; await 60 on w1 umount "$folder"
 check "status names the missing disk" until_true 120 status_has "$folder.*not mounted"
 
-check "status names a pod that waits for a local volume" until_true 180 status_has 'Pod default/nowhere has a claim, and does not start on w1'
+check "status names a pod that waits for a local volume" until_true 180 status_has 'Pod default/nowhere has a claim or a hostPath, and does not start on w1'
