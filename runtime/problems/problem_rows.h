@@ -139,7 +139,7 @@ PROBLEM_ROW(ACTOR_WARNING, "ActorWarning", WARNING, "actor",
             "a part of Troupe cannot do all of its work, as when the audit log is not written",
             "The warning ends when the cause is gone.")
 PROBLEM_ROW(IMPORT_UNFINISHED, "ImportUnfinished", WARNING, "cluster",
-            "The import is not finished: uninstalling k3s would delete the volumes",
+            "The import is not finished: the volumes need k3s' folder, and are in no backup",
             "When all works: sudo troupe import --finish")
 PROBLEM_ROW(NODE_NOT_JOINED, "NodeNotJoined", WARNING, "node",
             "Node {name} has not joined since the import",

@@ -1,4 +1,5 @@
 #include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/check/k3s_storage.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/shell_word.h"
@@ -185,6 +186,12 @@ err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) {
                    "an import has begun here; type `sudo troupe import` again. To give it up: "
                    "sudo troupe accept loss %s/" IMPORT_FOLDER,
                    shell_word(&arena, vars->data));
+}
+
+err_t former_k3s_take_volumes(const topology_vars_t *vars, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    if (fs_is_missing(arena_printf(&arena, "%s/" IMPORT_FOLDER, vars->data))) return ERR_OK;
+    return k3s_storage_take(vars->data, former_k3s_find_data(&arena, vars->data), why);
 }
 
 err_t former_k3s_check_founding(const topology_vars_t *vars, why_t *why) {

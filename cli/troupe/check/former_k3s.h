@@ -34,6 +34,8 @@ const char *former_k3s_activity(arena_t *arena, bool has_no_pods);
 // Refuses a data folder that the uninstall script of k3s would delete. `k3s_data` may be NULL.
 err_t former_k3s_check_data(const char *data, const char *k3s_data, why_t *why) MUST_USE;
 err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) MUST_USE;
+// Takes the volumes of k3s on such a machine (k3s_storage.h). Call it after that check.
+err_t former_k3s_take_volumes(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Refuses to found a cluster on a machine that waits to join an imported one.
 err_t former_k3s_check_founding(const topology_vars_t *vars, why_t *why) MUST_USE;
 // Makes DATA/import and checks, if k3s has been a node here of the cluster with this CA.

@@ -268,8 +268,7 @@ static const char *next_steps(arena_t *arena, const import_plan_t *plan) {
         text_add(&text, "\nMasters need the line of `sudo troupe token create --master`.\n");
     if (plan->k3s.data)
         text_add(&text,
-                 "\nDo not uninstall k3s yet: that would delete your volumes.\n"
-                 "When all works:  sudo troupe import --finish\n"
+                 "\nWhen all works:  sudo troupe import --finish; uninstall k3s only after that\n"
                  "To go back:      sudo troupe node stop; sudo troupe down; sudo troupe reset\n"
                  "                 on ALL machines, and only then enable k3s again\n");
     return text_str(&text);

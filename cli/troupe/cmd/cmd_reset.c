@@ -14,6 +14,8 @@
 #include "actors/proxy/nftables/nft_table.h"
 #include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/policy/policy_saved.h"
+#include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/check/k3s_storage.h"
 #include "cli/troupe/admin/closed_master.h"
 #include "cli/troupe/backup/backup_config.h"
 #include "cli/troupe/boot/twin_mark.h"
@@ -261,6 +263,10 @@ static bool is_confirmed(const reset_t *r) {
 }
 
 static err_t remove_data(const reset_t *r, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const err_t err =
+        k3s_storage_give_back(r->vars.data, former_k3s_find_data(&arena, r->vars.data), why);
+    if (err) return err;
     data_remove_logs(r->vars.data, r->pod_logs);
     log_links_remove_broken(r->log_links, r->pod_logs);
     (void)rmdir(r->log_links); // if it is empty now

@@ -1,5 +1,6 @@
 #include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/check/k3s_storage.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -68,21 +69,29 @@ static err_t move_folder(const char *from, const char *to, bool only_checks, why
     return moves ? fs_sync_disk(to, why) : ERR_OK;
 }
 
-void k3s_volumes_list_leftovers(text_t *out) {
+static void list_folders(const char *folder, const char *advice, text_t *out) {
+    CLEANUP(free_charp) char *pattern = str_printf("%s/*", folder);
     glob_t found = {0};
     struct stat entry;
-    (void)glob(IMPORT_K3S_DATA "/storage/*", 0, NULL, &found);
+    if (lstat(folder, &entry) || S_ISLNK(entry.st_mode)) return;
+    (void)glob(pattern, 0, NULL, &found);
     for (size_t i = 0; i < found.gl_pathc; i++)
         if (!lstat(found.gl_pathv[i], &entry) && !S_ISLNK(entry.st_mode))
-            text_addf(out, "%s is not moved. Save it, or the uninstall deletes it\n",
-                      found.gl_pathv[i]);
+            text_addf(out, "%s %s\n", found.gl_pathv[i], advice);
     globfree(&found);
+}
+
+void k3s_volumes_list_leftovers(arena_t *arena, const topology_vars_t *vars, text_t *out) {
+    list_folders(arena_printf(arena, "%s/storage", former_k3s_find_data(arena, vars->data)),
+                 "is not moved. Save it, or the uninstall deletes it", out);
+    list_folders(arena_printf(arena, "%s/" K3S_STORAGE_KEPT, vars->data),
+                 "is from k3s, and is no imported volume. It stays until you delete it", out);
 }
 
 err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volumes, bool only_checks,
                        why_t *why) {
     const char *root = arena_printf(arena, "%s/volumes", vars->data);
-    err_t err = ERR_OK;
+    err_t err = k3s_storage_relink(vars->data, former_k3s_find_data(arena, vars->data), why);
     for (char *line; !err && !is_empty(line = strsep(&volumes, "\n"));) {
         const char *name = strsep(&line, " ");
         if (!line || strchr(name, '/') || *name == '.')

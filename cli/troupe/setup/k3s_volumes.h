@@ -9,5 +9,5 @@
 // Each line of `volumes` is "NAME PATH". It may be repeated.
 err_t k3s_volumes_move(arena_t *arena, const topology_vars_t *vars, char *volumes, bool only_checks,
                        why_t *why) MUST_USE;
-// Adds a line for each folder that is still in k3s' folder of volumes.
-void k3s_volumes_list_leftovers(text_t *out);
+// Adds a line for each folder of k3s' storage that is no volume now.
+void k3s_volumes_list_leftovers(arena_t *arena, const topology_vars_t *vars, text_t *out);

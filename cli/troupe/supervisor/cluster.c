@@ -185,6 +185,7 @@ static err_t run_here(cluster_options_t *o, arena_t *arena, why_t *why) {
     e = take_locks(arena, &o->vars, &data_fd, &pid_fd, why);
     if (!e) e = data_place_check(&o->vars, why);
     if (!e) e = data_record_prepare(&topology, why);
+    if (!e) e = former_k3s_take_volumes(&o->vars, why);
     if (!e && streq(o->topology, BUILTIN_CLOSED_MASTER)) e = closed_master_prepare(&o->vars, why);
     if (e) return e;
     protect_data(o->vars.data);

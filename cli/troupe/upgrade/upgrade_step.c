@@ -173,7 +173,7 @@ static err_t step_finish_import(machine_step_t *s, why_t *why) {
     if (!fs_is_missing(archive) && unpack_k3s_images(s, archive, why))
         text_addf(&s->out, "%s stays, and its images are not updated until you delete it: %s\n",
                   archive, why->text);
-    k3s_volumes_list_leftovers(&s->out);
+    k3s_volumes_list_leftovers(s->arena, &s->vars, &s->out);
     return ERR_OK;
 }
 

@@ -203,7 +203,9 @@ check_text "and only the user's manifests" '^own.yaml$' "$(cd "$WORK/s1/etc/trou
 on s1 troupe manifests > /dev/null; on s1 sed -i '/second/d; s/, c: d//' /etc/troupe/manifests/own.yaml; on s1 troupe manifests > /dev/null
 check_text "what leaves such a file leaves the cluster" '^."a":"b".$' "$(kube get configmap -n shop from-folder second --ignore-not-found -o 'jsonpath={..data}')"
 check "what is built in is left out" prints_no_line 'coredns|svclb|local-path|helm-install' kube get pods -A
-check_text "status warns of the uninstall script" 'import is not finished' "$(on s1 troupe status 2>&1)"
+check_text "status names the open import" 'import is not finished' "$(on s1 troupe status 2>&1)"
+for_good() { on a1 realpath "$FOLDER" | grep -v "^$K3S/"; }
+check "the volume is out of the uninstall script's reach" for_good
 check "k3s' files are unchanged" diff "$WORK/old-files" <(old_files)
 
 # ---- the way back -------------------------------------------------------------------------------------------------
@@ -212,6 +214,7 @@ check "the agent leaves Troupe" leave a1
 on s1 sh -ec 'troupe node stop; troupe down' > /dev/null
 check_text "an import does not take the store of an earlier one" 'earlier import' "$(on s1 troupe import 2>&1)"
 check "the server leaves, too" on s1 troupe reset --yes
+check "k3s has its folder of volumes back" on a1 test ! -L "$K3S/storage" -a -d "$FOLDER"
 k3s_start s1; k3s_start a1
 check_text "a copy that was edited in Troupe is named" 'LOST .*own.yaml: it is newer' "$(on s1 troupe import --dry-run 2>&1)"
 on s1 rm /etc/troupe/manifests/own.yaml
