@@ -94,12 +94,10 @@ static tls_options_t tls_options(actor_t *me, const pki_pair_t *pair) {
                            .pool = g->pool};
 }
 
-// Replaces *pem by `before` and the file's content, unless `path` is empty.
-static err_t read_pem(actor_t *me, const char *path, const char *before, const char **pem,
-                      why_t *why) {
+// Replaces *pem by the file's content, unless `path` is empty.
+static err_t read_pem(actor_t *me, const char *path, const char **pem, why_t *why) {
     if (is_empty(path)) return ERR_OK;
     text_t text = {.arena = actor_arena(me)};
-    text_add(&text, before);
     err_t err = fs_read(path, PEM_MAX_BYTES, &text, why);
     *pem = text_str(&text);
     return err;
@@ -107,10 +105,12 @@ static err_t read_pem(actor_t *me, const char *path, const char *before, const c
 
 static err_t read_configured_files(actor_t *me, tls_options_t *options, why_t *why) {
     const gateway_args_t *args = &((const gateway_state_t *)actor_state(me))->args;
-    err_t err = read_pem(me, args->cert_file, "", &options->cert, why);
-    if (!err) err = read_pem(me, args->key_file, "", &options->key, why);
-    if (!err)
-        err = read_pem(me, args->client_ca_file, options->client_ca, &options->client_ca, why);
+    err_t err = read_pem(me, args->cert_file, &options->cert, why);
+    if (!err) err = read_pem(me, args->key_file, &options->key, why);
+    const char *more = "";
+    if (!err) err = read_pem(me, args->client_ca_file, &more, why);
+    if (!err && !ca_chain_has_ended(more, options->client_ca))
+        options->client_ca = arena_printf(actor_arena(me), "%s%s", options->client_ca, more);
     return err;
 }
 

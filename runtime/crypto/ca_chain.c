@@ -6,6 +6,7 @@
 
 #define CERT_BEGIN  "-----BEGIN CERTIFICATE-----"
 #define CERT_END    "-----END CERTIFICATE-----"
+#define TIE_MARK    "# Troupe trusts this file only while the cluster accepts the CA "
 #define ISSUER_MARK "# An issuer of the CA of the API. It is not trusted for client certificates.\n"
 
 // Returns the end of the first certificate with its line end, or NULL.
@@ -57,4 +58,24 @@ const char *ca_chain_for_clients(arena_t *arena, const char *pem) {
         text_addn(&trusted, pem, (size_t)(mark - pem));
     text_add(&trusted, pem);
     return text_str(&trusted);
+}
+
+const char *ca_chain_tie(arena_t *arena, const char *pem, const char *ca) {
+    char hash[PKI_HASH_MAX];
+    const char *begin = strstr(ca, CERT_BEGIN), *end = begin ? end_of_cert(begin) : nullptr;
+    if (!end || pki_key_hash(begin, (size_t)(end - begin), hash, &(why_t){})) return pem;
+    return arena_printf(arena, TIE_MARK "%s\n%s", hash, pem);
+}
+
+bool ca_chain_is_tied(const char *pem) { return has_prefix(pem, TIE_MARK); }
+
+bool ca_chain_has_ended(const char *pem, const char *accepted) {
+    char hash[PKI_HASH_MAX];
+    if (!ca_chain_is_tied(pem)) return false;
+    for (const char *begin, *end;
+         (begin = strstr(accepted, CERT_BEGIN)) && (end = end_of_cert(begin)); accepted = end)
+        if (!pki_key_hash(begin, (size_t)(end - begin), hash, &(why_t){}) &&
+            has_prefix(pem + strlen(TIE_MARK), hash))
+            return false;
+    return true;
 }

@@ -13,3 +13,9 @@ const char *ca_chain_to_send(arena_t *arena, const char *pem);
 const char *ca_chain_mark_issuers(arena_t *arena, const char *pem);
 // Returns the text without the certificates that have this line.
 const char *ca_chain_for_clients(arena_t *arena, const char *pem);
+// Returns the CAs for clients `pem` behind a comment line that names the first certificate of `ca`.
+// A rotation of that CA then ends them, too.
+const char *ca_chain_tie(arena_t *arena, const char *pem, const char *ca);
+bool ca_chain_is_tied(const char *pem);
+// Returns true if `pem` is tied to a CA that is not among `accepted`.
+bool ca_chain_has_ended(const char *pem, const char *accepted);

@@ -8,6 +8,7 @@
 #define IMPORT_EXPORT      IMPORT_FOLDER "/objects.json" // exists until the store has the objects
 #define IMPORT_IMAGES_FILE "images/from-k3s.tar"
 #define IMPORT_K3S_DATA    "/var/lib/rancher/k3s"
+#define IMPORT_CLIENT_CA   "k3s-client-ca.crt" // in the configuration folder
 #define K3S_SOCKET         "/run/k3s/containerd/containerd.sock"
 // Has the path of k3s' data folder. It is hidden, so that `troupe reset` does not take it for the
 // file of another program.

@@ -399,12 +399,22 @@ static err_t export_images(const k3s_files_t *k3s, const char *path, why_t *why)
     return err;
 }
 
+// The CA of clients ends with that of the API, which `troupe rotate ca` replaces.
+static err_t copy_client_ca(const k3s_files_t *k3s, why_t *why) {
+    const char *from = own_path(k3s, "server/tls/client-ca.crt"), *ca;
+    const char *to = arena_printf(k3s->arena, "%s/" IMPORT_CLIENT_CA, k3s->vars->config);
+    text_t clients = {.arena = k3s->arena}, tied = {.arena = k3s->arena};
+    if (fs_is_missing(from)) return ERR_OK;
+    err_t err = fs_read(from, FILE_MAX_BYTES, &clients, why);
+    if (!err) err = read_ca(k3s, &ca, why);
+    if (err) return err;
+    text_add(&tied, ca_chain_tie(k3s->arena, text_str(&clients), ca));
+    return write_copy(k3s->arena, to, &tied, 0644, why);
+}
+
 err_t k3s_files_copy_settings(const k3s_files_t *k3s, why_t *why) {
-    err_t err = copy_to_config(k3s, k3s->registries, "registries.yaml", 0600, why);
-    if (!err)
-        err = copy_to_config(k3s, own_path(k3s, "server/tls/client-ca.crt"), IMPORT_CLIENT_CA, 0644,
-                             why);
-    return err;
+    const err_t err = copy_to_config(k3s, k3s->registries, "registries.yaml", 0600, why);
+    return err ? err : copy_client_ca(k3s, why);
 }
 
 err_t k3s_files_copy_node(const k3s_files_t *k3s, why_t *why) {

@@ -6,7 +6,6 @@
 
 #define K3S_KUBECONFIG   "/etc/rancher/k3s/k3s.yaml"
 #define K3S_REGISTRIES   "/etc/rancher/k3s/registries.yaml"
-#define IMPORT_CLIENT_CA "k3s-client-ca.crt" // in the configuration folder
 
 typedef struct {
     arena_t *arena;

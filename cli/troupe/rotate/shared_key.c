@@ -1,9 +1,12 @@
 // shared_key - rotates the CA, the key of service accounts or the key of Secrets on all masters.
 #include "cli/troupe/rotate/rotation.h"
+#include "cli/troupe/check/former_k3s.h"
 #include "cli/troupe/rotate/rotation_plan.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/view/status_query.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/crypto/ca_chain.h"
 #include "runtime/crypto/key_copies.h"
 #include "runtime/problems/problem_table.h"
 
@@ -106,12 +109,26 @@ static err_t conclude(rotation_t *r, arena_t *arena, const rotation_view_t *view
     return err;
 }
 
+// An import of release 0.4 has not tied k3s' CA of clients to that of the API.
+static err_t check_no_k3s_clients(const rotation_t *r, arena_t *arena, why_t *why) {
+    const char *path = arena_printf(arena, "%s/" IMPORT_CLIENT_CA, r->ops.vars.config);
+    char start[PATH_MAX];
+    if (!fs_read_start(path, start, sizeof start) || ca_chain_is_tied(start)) return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the client certificates of k3s would stay valid. Type `sudo troupe config set "
+                   "clientCAFile=`. On each master, remove that key from config.yaml, delete %s, "
+                   "and restart Troupe. To keep them, give that file another name",
+                   path);
+}
+
 err_t rotation_of_shared_key(rotation_t *r, Keys__Purpose purpose, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     CLEANUP(arena_done) arena_t round = {0};
     rotation_view_t view = {.purpose = purpose, .finishes = r->finishes};
     const Keys__Keyring *done = NULL;
-    err_t err = list_masters(r, &arena, &view.masters, why);
+    err_t err = r->finishes && purpose == KEYS__PURPOSE__CA ? check_no_k3s_clients(r, &arena, why)
+                                                            : ERR_OK;
+    if (!err) err = list_masters(r, &arena, &view.masters, why);
     while (!err && !done) {
         arena_clear(&round);
         err = rotation_judge(r, advance(r, &round, &view, &done, why), why);

@@ -111,6 +111,16 @@ Test(ca_chain, only_marked_issuers_are_not_trusted_for_clients)
     cr_expect_str_eq(ca_chain_mark_issuers(&arena, ca.cert), ca.cert);
 }
 
+Test(ca_chain, a_tied_ca_of_clients_ends_with_that_of_the_cluster)
+{
+    const char *clients = new_root("clients").cert, *next = new_root("next").cert;
+    const char *tied = ca_chain_tie(&arena, clients, bundle());
+    cr_expect_not(ca_chain_has_ended(tied, ca.cert));
+    cr_expect_not(ca_chain_has_ended(tied, join(next, ca.cert)));
+    cr_expect(ca_chain_has_ended(tied, next));
+    cr_expect_not(ca_chain_has_ended(clients, next));
+}
+
 // The server sends the chain of the bundle behind its own certificate.
 static err_t connect_to(signer_t server, const char *trusted) {
     const gnutls_datum_t own = datum_of(server.cert), secret = datum_of(server.key);
