@@ -1,5 +1,7 @@
 #include "runtime/io/disk_health.h"
 #include "runtime/base/fs.h"
+#include <linux/magic.h>
+#include <sys/statfs.h>
 #include <errno.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -24,4 +26,14 @@ bool disk_refuses_writes(const char *folder) {
     struct statvfs disk;
     if (stat(folder, &st) || statvfs(folder, &disk)) return errno == EIO;
     return disk.f_flag & ST_RDONLY || disk_has_stopped(st.st_dev);
+}
+
+bool disk_is_remote(const char *folder) {
+    static const uint32_t remote[] = {NFS_SUPER_MAGIC, CIFS_SUPER_MAGIC, SMB2_SUPER_MAGIC,
+                                      CEPH_SUPER_MAGIC, FUSE_SUPER_MAGIC};
+    struct statfs disk;
+    if (statfs(folder, &disk)) return false;
+    for (size_t i = 0; i < sizeof remote / sizeof *remote; i++)
+        if ((uint32_t)disk.f_type == remote[i]) return true;
+    return false;
 }

@@ -6,3 +6,5 @@
 bool disk_refuses_writes(const char *folder);
 // Returns true if an ext4 on this device has stopped after an error. It never waits for the disk.
 bool disk_has_stopped(dev_t device);
+// Returns true if the folder is on NFS, SMB, Ceph or FUSE, and so may be on another machine.
+bool disk_is_remote(const char *folder);

@@ -15,6 +15,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/disk_health.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
@@ -173,6 +174,32 @@ static err_t check_room(const backup_job_t *job, backup_list_t old, why_t *why) 
                    job->config.dir, human_bytes(job->arena, needed));
 }
 
+static const char *elsewhere_mark(const backup_job_t *job) {
+    return arena_printf(job->arena, "%s/backup-elsewhere", job->ops->vars.data);
+}
+
+// A plain file has the key of the CA, so it leaves the machine only by a person's choice. An option
+// that has sent backups before goes on, since an upgrade must not end them.
+static bool may_leave(const backup_job_t *job, const char *key) {
+    const backup_config_t *c = &job->config;
+    const char *marked = read_mark(job, elsewhere_mark(job));
+    return c->recipients.len || c->recipients_file || node_get(c->typed_options, "recipients") ||
+           (marked && (!*marked || strstr(marked, key)));
+}
+
+static err_t refuse_plain_file(const backup_job_t *job, const char *key, why_t *why) {
+    return why_set(why, ERR_FORBIDDEN,
+                   "%s would take the cluster's keys off this machine unencrypted. Set "
+                   "backupRecipients to a public key of age. For files in plain text, write "
+                   "`backupRecipients: []` into %s/" SETTINGS_FILE,
+                   key, job->ops->vars.config);
+}
+
+static bool has_own_folder(const backup_job_t *job) {
+    return !streq(job->config.dir,
+                  arena_printf(job->arena, "%s/" BACKUP_FOLDER, job->ops->vars.data));
+}
+
 static const char *hook_mark(const backup_job_t *job) {
     return arena_printf(job->arena, "%s/" BACKUP_HOOK_DUE, job->ops->vars.data);
 }
@@ -180,6 +207,7 @@ static const char *hook_mark(const backup_job_t *job) {
 static err_t run_hook(const backup_job_t *job, why_t *why) {
     const char *const argv[] = {job->config.hook, job->path, NULL};
     pid_t pid;
+    if (!may_leave(job, "backupHook")) return refuse_plain_file(job, "backupHook", why);
     int code = spawn_start(&(spawn_t){argv}, &pid);
     if (code) return why_errno(why, code, "%s is written, but the hook %s", job->path, argv[0]);
     code = spawn_wait(pid);
@@ -233,15 +261,13 @@ static err_t prepare_folder(const backup_job_t *job, why_t *why) {
 // The mark exists while options send backups elsewhere, so that their loss is noticed.
 static err_t check_destination(const backup_job_t *job, why_t *why) {
     const backup_config_t *c = &job->config;
-    const char *data = job->ops->vars.data;
-    const char *mark = arena_printf(job->arena, "%s/backup-elsewhere", data);
+    const char *mark = elsewhere_mark(job);
     const struct {
         const char *key, *file;
         bool is_used;
     } places[] = {
-        {"backupDir", c->dir_file,
-         !streq(c->dir, arena_printf(job->arena, "%s/" BACKUP_FOLDER, data))},
-        {"backupHook", c->hook_file, !is_empty(c->hook)},
+        {"backupDir", c->dir_file, has_own_folder(job)},
+        {"backupHook", c->hook_file, !is_empty(c->hook) && may_leave(job, "backupHook")},
         {"backupLocation", c->location_file, !is_empty(c->location)},
     };
     const char *marked = read_mark(job, mark);
@@ -265,6 +291,8 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
                              backup_name(job->arena, node, now_ms, c->recipients.len));
     job->may_be_sent = !is_empty(c->location);
     err_t err = prepare_folder(job, why);
+    if (!err && has_own_folder(job) && disk_is_remote(c->dir) && !may_leave(job, "backupDir"))
+        err = refuse_plain_file(job, "backupDir", why);
     if (!err) err = check_room(job, backup_list(job->arena, c->dir, node, now_ms), why);
     if (!err && job->is_typed) backup_hold_end_shared(job->arena, &job->ops->vars);
     if (!err) err = write_file(job, arena_printf(job->arena, "%s/.%s.new", c->dir, node), why);

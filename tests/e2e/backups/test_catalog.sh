@@ -102,7 +102,7 @@ check_text "a folder that a person has chosen is not older than the copies of it
 in_db backup --tag whole --host troupe --time '2099-01-01 00:00:00' "$WORK/pack" > /dev/null
 # The hook waits until a claim is gone that the file still has.
 printf '#!/bin/sh\ntouch %s; while [ ! -e %s ]; do sleep 0.1; done\n' "$WORK/written" "$WORK/deleted" > "$WORK/hook"; chmod +x "$WORK/hook"
-settings "backupKeep: 3, backupHook: $WORK/hook"; back_up racing > /dev/null & JOBS+=($!)
+settings "backupKeep: 3, backupRecipients: [], backupHook: $WORK/hook"; back_up racing > /dev/null & JOBS+=($!)
 await 60 test -e "$WORK/written"; ctl delete pvc logs > /dev/null; await 60 prints_no_line default/logs ctl get pv; touch "$WORK/deleted"; wait "${JOBS[-1]}"
 check_text "a claim that is deleted during a backup is missing in it" "^$(last_name) .*incomplete +default/logs: no copy" "$(t m1 backup --list)"
 settings 'backupKeep: 3, backupHook: ""'; back_up deleted > /dev/null

@@ -23,7 +23,7 @@ backups=$WORK/m1/data/backups
 echo "key1 $(printf '%032d' 7 | base64)" > "$WORK/secrets.keys"; chmod 600 "$WORK/secrets.keys"
 for h in m1 m2; do echo "{kind: ApiServer, encryptionKeys: $WORK/secrets.keys}" > "$WORK/$h/config/apiserver.yaml"; done
 printf '#!/bin/sh\nbasename "$1" >> %s/hooked; test ! -e %s/refuse\n' "$WORK" "$WORK" > "$WORK/hook"; chmod +x "$WORK/hook"
-settings "interval: 2s, keep: 2, hook: $WORK/hook"
+settings "interval: 2s, keep: 2, recipients: [], hook: $WORK/hook"
 line=$(cluster m1 init --master-token | join_line)
 # shellcheck disable=SC2086
 check "a master joins" cluster m2 join $line --master
@@ -48,7 +48,7 @@ check "a hook that fails is reported" until_true 30 says 'last backup failed: .*
 settings 'interval: 0s, keep: 2'
 down m1; rm "$WORK/m1/run/backup-failed"; t m1 up -d > /dev/null
 check "also after a boot" until_true 30 says 'last backup failed: .* the hook' m1 status
-settings "interval: 0s, hook: $WORK/hook"; rm "$WORK/refuse" "$WORK/hooked"; last=$(readlink "$WORK/m1/data/last-backup")
+settings "interval: 0s, recipients: [], hook: $WORK/hook"; rm "$WORK/refuse" "$WORK/hooked"; last=$(readlink "$WORK/m1/data/last-backup")
 check "the hook stays due" test -e "$WORK/m1/data/last-backup.hook-due"
 await 30 t m1 backup --scheduled --repeat-hook
 check_text "it is repeated with the same file" "^${last##*/}\$" "$(cat "$WORK/hooked")"
@@ -60,14 +60,14 @@ check "a backup that is cut short is reported" says 'cut short. Make a new one' 
 settings 'interval: 0s, keep: 2'; await 30 t m1 backup
 check_text "two are kept, and only root reads them" '^600 600$' "$(stat -c %a "$backups"/* | xargs)"
 mkdir "$WORK/nas"; on m1 mount -t tmpfs nas "$WORK/nas"
-settings "interval: 0s, dir: $WORK/nas/troupe"
+settings "interval: 0s, recipients: [], dir: $WORK/nas/troupe"
 await 30 t m1 backup
 on m1 umount "$WORK/nas"
 check_text "none is written below a share that is not mounted" 'nas, which is not mounted' "$(t m1 backup)"
 if [ -c /dev/fuse ]; then
     start_hang m1 "$WORK/nas"
     check_text "status names a share that hangs" 'reading .*/nas/troupe/.* hangs' "$(t m1 status)"
-    settings "interval: 0s, hook: $WORK/nas/hook"
+    settings "interval: 0s, recipients: [], hook: $WORK/nas/hook"
     echo "auditLog: $WORK/nas/audit.log" > "$WORK/m1/config/config.yaml"
     said=$(t m1 check --wait 1 --no-traffic); rm "$WORK/m1/config/config.yaml"
     check_text "check names a hook there" 'reading .*/nas/hook hangs' "$said"
@@ -103,7 +103,7 @@ check_text "a lost backup.yaml does not end the encryption" 'last backup was enc
 mv "$WORK/backup.yaml" "$WORK/m1/config"
 mv "$WORK/m1/config/backup.yaml" "$WORK"; printf 'kind: Backup\nrecipients:\n' > "$WORK/m1/config/backup.yaml"
 check_text "nor does one that is cut short" 'last backup was encrypted.*has no value' "$(t m1 backup)"
-settings 'interval: 0s, hook: /bin/true'; await 30 t m1 backup; rm "$WORK/m1/config/backup.yaml"
+settings 'interval: 0s, recipients: [], hook: /bin/true'; await 30 t m1 backup; rm "$WORK/m1/config/backup.yaml"
 check_text "the loss of a hook is reported" 'is written, but backupHook is gone from .*/backup.yaml' "$(t m1 backup 2>&1)"
 settings 'interval: 0s'
 echo "{backupHook: /bin/true, backupRecipients: $(age-keygen -y "$WORK/age.key")}" > "$WORK/m1/config/config.yaml"

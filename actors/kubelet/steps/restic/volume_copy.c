@@ -17,27 +17,21 @@
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/io/disk_health.h"
 #include "runtime/io/needed_disks.h"
 #include "runtime/io/tree_remove.h"
 #include <fcntl.h>
-#include <linux/magic.h>
-#include <sys/statfs.h>
 #include <unistd.h>
 
 // ---- preparing ----------------------------------------------------------------------------------
 // A folder that is missing may be on a disk that is not mounted.
 static err_t check_location(const volume_copier_t *c, why_t *why) {
-    static const unsigned long remote[] = {NFS_SUPER_MAGIC, CIFS_SUPER_MAGIC, SMB2_SUPER_MAGIC,
-                                           CEPH_SUPER_MAGIC, FUSE_SUPER_MAGIC};
     const char *folder = c->step->request->access->location;
-    struct statfs disk;
     if (*folder != '/') return ERR_OK;
-    if (statfs(folder, &disk))
+    if (access(folder, F_OK))
         return why_set(why, ERR_NOT_FOUND, "the folder %s is missing there; mount or make it",
                        folder);
-    for (size_t i = 0; i < LENGTH_OF(remote); i++)
-        if ((unsigned long)(uint32_t)disk.f_type == remote[i]) return ERR_OK;
-    c->step->result->ownmachine = true;
+    c->step->result->ownmachine = !disk_is_remote(folder);
     return ERR_OK;
 }
 

@@ -54,11 +54,24 @@ static err_t run(Steps__Step__Action action) {
 
 Test(backup_file, a_hook_that_is_no_longer_set_has_not_run)
 {
-    put("config.yaml", "backupHook: /bin/true\n");
+    put("config.yaml", "backupHook: /bin/true\nbackupRecipients: []\n");
     cr_expect_eq(run(STEPS__STEP__ACTION__RUN_HOOK), ERR_OK, "%s", why.text);
     put("config.yaml", "backupKeep: 2\n");
     cr_expect_eq(run(STEPS__STEP__ACTION__RUN_HOOK), ERR_NOT_FOUND);
     cr_expect(strstr(why.text, "backupHook is no longer set"), "%s", why.text);
+}
+
+Test(backup_file, a_hook_gets_a_plain_file_only_by_choice_or_as_before)
+{
+    put("config.yaml", "backupHook: /bin/true\n");
+    backup->has_file = true;
+    for (int backups = 0; backups < 2; backups++) {
+        cr_expect_eq(run(STEPS__STEP__ACTION__RUN_HOOK), ERR_FORBIDDEN);
+        cr_expect(strstr(why.text, "unencrypted"), "%s", why.text);
+        cr_assert_eq(run(STEPS__STEP__ACTION__RECORD_BACKUP), ERR_OK, "%s", why.text);
+    }
+    put("backup-elsewhere", "backupHook /etc/troupe/config.yaml\n");
+    cr_expect_eq(run(STEPS__STEP__ACTION__RUN_HOOK), ERR_OK, "%s", why.text);
 }
 
 Test(backup_file, a_file_that_was_not_sent_is_due_again)
