@@ -108,6 +108,7 @@ const admission_plugin_t admission_plugins[] = {
     {"DNSRestriction", .mutate = dns_restriction_check},
     {"ExternalIPs", .validate = external_ips_validate},
     {"IngressAddress", .validate = ingress_address_validate},
+    {"BackupCommands", .mutate = backup_commands_check},
     {"EventShare", .validate = event_share_validate},
     {"PodSecurity", .validate = podsecurity_validate},
     {"DeviceAdminAccess", .validate = devices_validate},

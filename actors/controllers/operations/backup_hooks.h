@@ -4,10 +4,7 @@
 // status until the second command has run, or until the pod is gone.
 #pragma once
 #include "actors/controllers/operations/operation_phases.h"
-
-#define BACKUP_HOOK_BEFORE    "troupe.io/before-backup"
-#define BACKUP_HOOK_AFTER     "troupe.io/after-backup"
-#define BACKUP_HOOK_CONTAINER "troupe.io/backup-container"
+#include "runtime/api/helpers/troupe/backup_commands.h"
 
 // These return false while a command runs. They leave out the pods of nodes that are not Ready.
 // The first and second commands of all pods together take at most `share_ms`.
