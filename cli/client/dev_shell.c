@@ -2,7 +2,6 @@
 #include "runtime/base/fs.h"
 #include "runtime/linux/dev_machine.h"
 #include <limits.h>
-#include <stdio.h>
 #include <unistd.h>
 
 #define SOCKET_VARIABLE "TROUPE_SOCKET="
@@ -36,12 +35,12 @@ static bool is_below_dev_shell(void) {
     return false;
 }
 
-void dev_shell_warn(const char *command) {
+err_t dev_shell_refuse(why_t *why) {
     char host[HOST_NAME_MAX + 1] = "";
-    if (!is_below_dev_shell()) return;
+    if (!is_below_dev_shell()) return ERR_OK;
     (void)gethostname(host, sizeof host - 1);
-    (void)fprintf(stderr,
-                  "warning: `%s` acts on the REAL cluster of the machine %s, not on this shell's "
-                  "cluster of `troupe dev`\n",
-                  command, host);
+    return why_set(why, ERR_CONFLICT,
+                   "this shell has a cluster of `troupe dev`, but the command would act on the "
+                   "real cluster of this machine, %s. Leave sudo out, or use another shell",
+                   host);
 }

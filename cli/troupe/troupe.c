@@ -131,24 +131,20 @@ static bool names_its_cluster(int argc, char **argv) {
     return false;
 }
 
-// In a shell of `troupe dev`, a verb acts on that cluster, or is refused, or warns (dev_shell.h).
+// In a shell of `troupe dev`, a verb acts on that cluster, or is refused (dev_shell.h).
 static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
     static const char need_none[] = " --version actor-process dev keys simulate version " NFT_LOAD_VERB
                                     " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " "
                                     KUBELET_STEP_VERB " ";
     static const char follow_socket[] = " api-address config draw metrics network status timeouts top ";
-    static const char start_one[] = " init join run up ";
     CLEANUP(arena_done) arena_t arena = {0};
     const char *verb = arena_printf(&arena, " %s ", argv[1]), *socket = getenv("TROUPE_SOCKET");
     if (strstr(need_none, verb) || names_its_cluster(argc, argv)) return ERR_OK;
     if (!is_empty(socket) && strstr(follow_socket, verb)) return ERR_OK;
-    if (is_empty(socket) || !dev_shell_is_socket(socket) || strstr(start_one, verb)) {
-        dev_shell_warn(arena_printf(&arena, "troupe %s", argv[1]));
-        return ERR_OK;
-    }
+    if (is_empty(socket) || !dev_shell_is_socket(socket)) return dev_shell_refuse(why);
     return why_set(why, ERR_CONFLICT,
                    "TROUPE_SOCKET names a cluster of `troupe dev`, but this verb would act on the "
-                   "real cluster of this machine. To do that, unset the variable");
+                   "real cluster of this machine. To do that, use another shell");
 }
 
 int troupe_main(int argc, char **argv) {

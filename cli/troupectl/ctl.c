@@ -85,8 +85,9 @@ err_t ctl_connect(ctl_t *ctl, why_t *why) {
                                 .key = o->key,
                                 .server_key = o->server_key,
                                 .timeout_ms = timeout_ms};
-    if (!o->socket && !o->server && !options.config && is_empty(getenv("TROUPE_SOCKET")))
-        dev_shell_warn("troupectl");
+    if (!o->socket && !o->server && !options.config && is_empty(getenv("TROUPE_SOCKET")) &&
+        dev_shell_refuse(why))
+        return ERR_CONFLICT;
     return client_new(&options, &ctl->client, why);
 }
 

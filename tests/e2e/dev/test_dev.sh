@@ -28,10 +28,10 @@ check "status, draw and metrics need no option" user troupe dev -- sh -c 'troupe
 check_text "verbs that would reach the real cluster are refused" '^6$' \
     "$(user troupe dev -- sh -c 'for verb in undelete manifests token kubeconfig user check; do troupe $verb; done' 2>&1 | grep -c 'real cluster of this machine')"
 # Like sudo, `env -u` below a shell drops the variable. The empty /run hides any real cluster.
-check_text "without the variable, both programs say which cluster they act on" '^2$' \
+check_text "without the variable, both programs refuse the real cluster" '^2$' \
     "$(on h1 env PATH="$WORK/bin:$PATH" TMPDIR="$WORK/tmp" troupe dev -- unshare -m sh -c 'mount -t tmpfs none /run || exit
         env -u TROUPE_SOCKET troupe down --no-such-flag; env -u TROUPE_SOCKET troupectl get nodes --request-timeout=100ms; troupe status' 2>&1 |
-        grep -c 'acts on the REAL cluster')"
+        grep -c 'Leave sudo out')"
 check_text "300 nodes all get a pod range" "^300$" "$(user troupe dev --nodes=300 -- troupectl get nodes -o jsonpath='{.items[*].spec.podCIDR}' | wc -w)"
 check_text "without controllers a pod is stored, and nothing else happens" "^pod/p$" "$(user troupe dev --controllers=false -- sh -c '
     troupectl create deployment d --image=x && troupectl run p --image=x && troupe dev save off.state &&
