@@ -27,6 +27,7 @@ enum {
     NAMED_MAX = 5,            // folders in the finding
     UNCLAIMED_MS = 60 * 1000, // between sweeps while a person may delete such a folder
     AFTER_ERROR_MS = 5 * 1000,
+    TRASH_KEPT_PERCENT = 5, // of the disk; a pod that fills it cannot take these
 };
 
 enum { TAG_SWEEP, TAG_FINALIZER, TAG_ANNOTATION };
@@ -235,6 +236,18 @@ static bool has_list(actor_t *me) {
 }
 
 // Without the API's list a sweep only empties the trash.
+// Returns for how long the data disk has lacked bytes or inodes.
+static int64_t shortage_ms(actor_t *me) {
+    const kubelet_t *self = actor_state(me);
+    const pressure_signal_t signals[] = {SIGNAL_DISK, SIGNAL_INODES};
+    int64_t since_ms = actor_now_ms(me);
+    for (size_t i = 0; i < LENGTH_OF(signals); i++) {
+        const pressure_level_t *level = &self->pressure.levels[signals[i]];
+        if (level->is_low && level->low_since_ms < since_ms) since_ms = level->low_since_ms;
+    }
+    return actor_now_ms(me) - since_ms;
+}
+
 static void sweep(actor_t *me) {
     const kubelet_t *self = actor_state(me);
     kubelet_volumes_t *k = module_state(me, MODULE_VOLUMES);
@@ -247,6 +260,8 @@ static void sweep(actor_t *me) {
                                .keep_ms = self->args.volume_trash_ms,
                                .free_bytes = k->free_bytes,
                                .free_inodes = k->free_inodes,
+                               .kept_percent = TRASH_KEPT_PERCENT,
+                               .short_ms = shortage_ms(me),
                                .is_complete = has_list(me),
                                .revision = informer_revision(k->volumes)};
     for (size_t i = 0; i < all.len; i++) {

@@ -290,8 +290,13 @@ static void find_shortage(volume_sweep_t *s) {
     bool lacks_bytes = (int64_t)(disk.f_bavail * disk.f_frsize) < wanted->free_bytes;
     bool lacks_inodes = (int64_t)disk.f_ffree < wanted->free_inodes;
     s->needs_room = lacks_bytes || lacks_inodes;
-    s->worth = (volume_worth_t){.bytes = lacks_bytes ? WORTH_BYTES : INT64_MAX,
-                                .files = lacks_inodes ? WORTH_FILES : INT64_MAX};
+    const int64_t kept_bytes = (int64_t)(disk.f_blocks * disk.f_frsize / 100) * wanted->kept_percent;
+    const int64_t kept_files = (int64_t)(disk.f_files / 100) * wanted->kept_percent;
+    s->shortage = (volume_shortage_t){.worth = {.bytes = lacks_bytes ? WORTH_BYTES : INT64_MAX,
+                                                .files = lacks_inodes ? WORTH_FILES : INT64_MAX},
+                                      .kept = {.bytes = lacks_bytes ? kept_bytes : INT64_MAX,
+                                               .files = lacks_inodes ? kept_files : INT64_MAX},
+                                      .age_ms = wanted->short_ms};
 }
 
 static void mark_awaited(volume_sweep_t *s) {
@@ -308,7 +313,7 @@ static void empty_trash(volume_sweep_t *s, bool is_deleting) {
     mark_awaited(s);
     s->reply->next_ms = volume_trash_expire(&s->all, s->request->keep_ms, mounts_of);
     bool is_stuck =
-        s->needs_room && !is_deleting && !volume_trash_give_up_oldest(&s->all, s->worth, mounts_of);
+        s->needs_room && !is_deleting && !volume_trash_give_way(&s->all, s->shortage, mounts_of);
     for (size_t i = 0; i < s->all.len; i++)
         s->reply->can_give_room |= s->all.at[i].is_in_trash && !is_stuck;
     volume_folders_unlock(&s->all);

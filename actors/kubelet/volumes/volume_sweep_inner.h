@@ -12,7 +12,7 @@ typedef struct {
     volume_folders_t all;
     size_t failures;
     bool needs_room;      // the node would evict pods, and the trash is on that disk
-    volume_worth_t worth; // valid with `needs_room`
+    volume_shortage_t shortage; // valid with `needs_room`
 } volume_sweep_t;
 
 // ---- volume_sweep.c: changes the folders --------------------------------------------------------

@@ -126,48 +126,21 @@ static bool is_folder(const char *path) {
     return lstat(path, &st) == 0 && S_ISDIR(st.st_mode);
 }
 
-// The walk ends as soon as it has found more than `enough`.
-static volume_worth_t measure(volume_folders_t *all, const volume_folder_t *folder,
-                              volume_worth_t enough) {
+static volume_worth_t measure(volume_folders_t *all, const volume_folder_t *folder) {
     const char *path = volume_folder_path(all, folder);
     if (!is_folder(path)) return (volume_worth_t){0};
     disk_use_t use = {0};
     disk_use_begin(&use, path);
-    while (use.bytes <= enough.bytes && use.files <= enough.files &&
-           disk_use_step(&use, MEASURE_SLICE_US)) {}
+    while (disk_use_step(&use, MEASURE_SLICE_US)) {}
     const volume_worth_t found = {.bytes = use.bytes, .files = use.files};
     disk_use_done(&use);
     return found;
-}
-
-static bool is_worth(volume_folders_t *all, const volume_folder_t *folder, volume_worth_t worth) {
-    const volume_worth_t has = measure(all, folder, worth);
-    return has.bytes > worth.bytes || has.files > worth.files;
 }
 
 // `troupe volume restore` has promised their time to the data that it replaced.
 static bool can_go_early(volume_folders_t *all, const volume_folder_t *folder) {
     bool was_replaced = !is_empty(folder->record.claim) && is_empty(folder->record.claim_uid);
     return (!was_replaced || folder->record.is_spare) && can_give_up(all, folder);
-}
-
-static volume_folder_t *oldest(volume_folders_t *all, volume_worth_t worth) {
-    size_t found = all->len;
-    int64_t found_ms = -1;
-    for (size_t i = 0; i < all->len; i++) {
-        int64_t age_ms = volume_record_age_ms(&all->at[i].record, all->now);
-        if (age_ms <= found_ms || !can_go_early(all, &all->at[i]) ||
-            !is_worth(all, &all->at[i], worth))
-            continue;
-        found = i;
-        found_ms = age_ms;
-    }
-    return found < all->len ? &all->at[found] : NULL;
-}
-
-bool volume_trash_give_up_oldest(volume_folders_t *all, volume_worth_t worth, pid_t mounts_of) {
-    volume_folder_t *folder = oldest(all, worth);
-    return folder && give_up(all, folder, mounts_of, "the disk is nearly full");
 }
 
 // ---- deleting -----------------------------------------------------------------------------------
@@ -219,50 +192,76 @@ bool volume_trash_delete(const char *root, int64_t budget_ms) {
     return has_more;
 }
 
-static int64_t bytes_of(volume_folders_t *all, const volume_folder_t *folder) {
-    return measure(all, folder, (volume_worth_t){.bytes = INT64_MAX, .files = INT64_MAX}).bytes;
-}
-
+// ---- giving way ---------------------------------------------------------------------------------
 typedef struct {
     volume_folder_t *folder; // NULL: it is given up
-    int64_t bytes, age_ms;
-    int64_t *namespace_bytes; // the sum over the candidates in its namespace
+    int64_t size, age_ms;
+    int64_t *namespace_size; // the sum over the candidates in its namespace
 } trash_candidate_t;
 
-static trash_candidate_t *next_to_go(trash_candidate_t *all, size_t len) {
-    trash_candidate_t *found = NULL;
-    for (trash_candidate_t *c = all; c < all + len; c++)
-        if (c->folder &&
-            (!found || *c->namespace_bytes > *found->namespace_bytes ||
-             (*c->namespace_bytes == *found->namespace_bytes && c->age_ms > found->age_ms)))
-            found = c;
-    return found;
-}
+typedef struct {
+    trash_candidate_t *at;
+    size_t len;
+    int64_t size; // of all
+} trash_candidates_t;
 
-void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of) {
-    trash_candidate_t *candidates = ARENA_ARRAY(&all->arena, trash_candidate_t, all->len + 1);
+// Returns the folders that may go early, and are larger than `worth`. Sizes are in files or bytes.
+static trash_candidates_t find_candidates(volume_folders_t *all, bool counts_files, int64_t worth) {
+    trash_candidates_t found = {.at = ARENA_ARRAY(&all->arena, trash_candidate_t, all->len + 1)};
     CLEANUP(map_done) map_t by_namespace = {0};
-    size_t len = 0;
-    int64_t total = 0;
     for (volume_folder_t *folder = all->at; folder < all->at + all->len; folder++) {
-        const int64_t size = can_go_early(all, folder) ? bytes_of(all, folder) : 0;
-        if (!size) continue;
+        if (!can_go_early(all, folder)) continue;
+        const volume_worth_t has = measure(all, folder);
+        const int64_t size = counts_files ? has.files : has.bytes;
+        if (size <= worth) continue;
         const char *ns = or_empty(folder->record.namespace_);
         int64_t *sum = map_get(&by_namespace, ns);
         if (!sum) map_put(&by_namespace, ns, sum = ARENA_NEW(&all->arena, int64_t));
         *sum += size;
-        total += size;
-        candidates[len++] =
+        found.size += size;
+        found.at[found.len++] =
             (trash_candidate_t){.folder = folder,
-                                .bytes = size,
+                                .size = size,
                                 .age_ms = volume_record_age_ms(&folder->record, all->now),
-                                .namespace_bytes = sum};
+                                .namespace_size = sum};
     }
+    return found;
+}
+
+static trash_candidate_t *next_to_go(trash_candidates_t all) {
+    trash_candidate_t *found = NULL;
+    for (trash_candidate_t *c = all.at; c < all.at + all.len; c++)
+        if (c->folder &&
+            (!found || *c->namespace_size > *found->namespace_size ||
+             (*c->namespace_size == *found->namespace_size && c->age_ms > found->age_ms)))
+            found = c;
+    return found;
+}
+
+static volume_folder_t *choose_for_shortage(trash_candidates_t all, int64_t kept, int64_t age_ms) {
+    for (size_t i = 0; i < all.len; i++)
+        if (all.at[i].age_ms < age_ms) return all.at[i].folder;
+    return all.size > kept ? next_to_go(all)->folder : NULL;
+}
+
+bool volume_trash_give_way(volume_folders_t *all, volume_shortage_t shortage, pid_t mounts_of) {
+    volume_folder_t *folder = NULL;
+    if (shortage.worth.bytes < INT64_MAX)
+        folder = choose_for_shortage(find_candidates(all, false, shortage.worth.bytes),
+                                     shortage.kept.bytes, shortage.age_ms);
+    if (!folder && shortage.worth.files < INT64_MAX)
+        folder = choose_for_shortage(find_candidates(all, true, shortage.worth.files),
+                                     shortage.kept.files, shortage.age_ms);
+    return folder && give_up(all, folder, mounts_of, "the disk is nearly full");
+}
+
+void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of) {
+    const trash_candidates_t candidates = find_candidates(all, false, 0);
     CLEANUP(free_charp) char *local_copy = find_local_copy(all->root);
-    if (total < bytes || local_copy) return;
-    for (trash_candidate_t *c; bytes > 0 && (c = next_to_go(candidates, len));) {
-        bytes -= c->bytes;
-        *c->namespace_bytes -= c->bytes;
+    if (candidates.size < bytes || local_copy) return;
+    for (trash_candidate_t *c; bytes > 0 && (c = next_to_go(candidates));) {
+        bytes -= c->size;
+        *c->namespace_size -= c->size;
         if (!give_up(all, x_steal(&c->folder), mounts_of, "a new sized volume needs the room"))
             break;
     }

@@ -18,8 +18,14 @@ bool volume_trash_give_up(volume_folders_t *all, volume_folder_t *folder);
 typedef struct {
     int64_t bytes, files;
 } volume_worth_t;
-// Gives up the oldest data that are worth it. Returns false if there are none.
-bool volume_trash_give_up_oldest(volume_folders_t *all, volume_worth_t worth, pid_t mounts_of);
+typedef struct {
+    volume_worth_t worth;
+    volume_worth_t kept; // the trash keeps so much, so that no namespace can empty that of all
+    int64_t age_ms;      // of the shortage; data that were deleted since were meant to end it
+} volume_shortage_t;
+// Gives up one folder that is worth it: one that was deleted in the shortage, or else the oldest of
+// the namespace that has the most in the trash. Returns false if none may go.
+bool volume_trash_give_way(volume_folders_t *all, volume_shortage_t shortage, pid_t mounts_of);
 // Deletes for about this long what was given up, and the local copy of a backup that was killed.
 // Needs no lock. Returns true if time ran out.
 bool volume_trash_delete(const char *root, int64_t budget_ms);

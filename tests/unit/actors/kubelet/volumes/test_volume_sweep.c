@@ -184,6 +184,23 @@ Test(volume_sweep, a_full_disk_takes_the_oldest_data_first)
     cr_expect_not(exists(".trash/a"));
 }
 
+Test(volume_sweep, a_full_disk_leaves_a_small_trash_but_not_what_was_deleted_to_make_room)
+{
+    use_and_delete("earlier");
+    use_and_delete("just");
+    enlarge(".trash/earlier/earlier");
+    enlarge(".trash/just/just");
+    set_age("earlier", DAY_MS / 2);
+    request.free_bytes = INT64_MAX;
+    request.kept_percent = 5;
+    cr_expect_not(sweep(NULL)->can_give_room);
+    cr_expect(exists(".trash/just/just"));
+    request.short_ms = DAY_MS / 4;
+    sweep(NULL);
+    cr_expect_not(sweep(NULL)->can_give_room);
+    cr_expect(exists(".trash/earlier/earlier") && !exists(".trash/just"));
+}
+
 Test(volume_sweep, pressure_takes_only_data_that_have_what_is_short)
 {
     enum { FILES = 200 };
