@@ -5,6 +5,6 @@
 
 // Returns true if this is the socket of a cluster of `troupe dev`.
 bool dev_shell_is_socket(const char *socket);
-// Refuses a command for the real cluster, if TROUPE_SOCKET names one of `troupe dev` in this process
-// or in an ancestor. sudo and su drop the variable, but their own processes have it.
+// Refuses a command for the real cluster, if TROUPE_SOCKET names one of `troupe dev` in this
+// process or in an ancestor. sudo and su drop the variable, but their own processes have it.
 err_t dev_shell_refuse(why_t *why) MUST_USE;

@@ -1,9 +1,9 @@
 #include "runtime/io/disk_health.h"
 #include "runtime/base/fs.h"
-#include <linux/magic.h>
-#include <sys/statfs.h>
 #include <errno.h>
+#include <linux/magic.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/statvfs.h>
 #include <sys/sysmacros.h>
 

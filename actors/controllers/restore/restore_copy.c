@@ -17,9 +17,10 @@ static bool only_restricts(const kind_t *kind) {
 
 // With these annotations, a network plugin can give a pod a fixed address.
 static bool may_have_fixed_address(const Meta__ObjectMeta *pod) {
-    static const char *const keys[] = {
-        "k8s.v1.cni.cncf.io/networks", "cni.projectcalico.org/ipAddrs",
-        "cni.projectcalico.org/ipAddrsNoIpam", "cni.projectcalico.org/floatingIPs"};
+    static const char *const keys[] = {"k8s.v1.cni.cncf.io/networks",
+                                       "cni.projectcalico.org/ipAddrs",
+                                       "cni.projectcalico.org/ipAddrsNoIpam",
+                                       "cni.projectcalico.org/floatingIPs"};
     for (size_t i = 0; pod && i < LENGTH_OF(keys); i++)
         if (str_entry_find(pod->annotations, pod->n_annotations, keys[i])) return true;
     return false;

@@ -205,7 +205,9 @@ static void on_failure(actor_t *me, const message_t *msg, const module_failure_t
     blob_unref(&k->list);
 }
 
-static void on_timer(actor_t *me, uint64_t id) { (id == TAG_IMPORTED ? list_imported : list_images)(me); }
+static void on_timer(actor_t *me, uint64_t id) {
+    (id == TAG_IMPORTED ? list_imported : list_images)(me);
+}
 
 static void stop(actor_t *me) {
     kubelet_t *self = actor_state(me);

@@ -290,7 +290,8 @@ static void find_shortage(volume_sweep_t *s) {
     bool lacks_bytes = (int64_t)(disk.f_bavail * disk.f_frsize) < wanted->free_bytes;
     bool lacks_inodes = (int64_t)disk.f_ffree < wanted->free_inodes;
     s->needs_room = lacks_bytes || lacks_inodes;
-    const int64_t kept_bytes = (int64_t)(disk.f_blocks * disk.f_frsize / 100) * wanted->kept_percent;
+    const int64_t kept_bytes =
+        (int64_t)(disk.f_blocks * disk.f_frsize / 100) * wanted->kept_percent;
     const int64_t kept_files = (int64_t)(disk.f_files / 100) * wanted->kept_percent;
     s->shortage = (volume_shortage_t){.worth = {.bytes = lacks_bytes ? WORTH_BYTES : INT64_MAX,
                                                 .files = lacks_inodes ? WORTH_FILES : INT64_MAX},

@@ -11,7 +11,7 @@ typedef struct {
     Node__HostSweepReply *reply;
     volume_folders_t all;
     size_t failures;
-    bool needs_room;      // the node would evict pods, and the trash is on that disk
+    bool needs_room;            // the node would evict pods, and the trash is on that disk
     volume_shortage_t shortage; // valid with `needs_room`
 } volume_sweep_t;
 

@@ -100,12 +100,13 @@ static void add_claims(gap_finder_t *f, const backup_gaps_view_t *view) {
         if (!claim || !path_of(volume) || local_volume_opts_out(claim) ||
             local_volume_is_excluded(volume))
             continue;
-        add_gap(f, (backup_gap_t){
-                       .owner = local_volume_claim(f->arena, volume),
-                       .what = path_of(volume),
-                       .opt_out = arena_printf(f->arena, "pvc -n %s %s " BACKUP_OPT_OUT_KEY "=false",
-                                               object_meta_read(claim)->namespace_,
-                                               object_meta_read(claim)->name)});
+        add_gap(f,
+                (backup_gap_t){.owner = local_volume_claim(f->arena, volume),
+                               .what = path_of(volume),
+                               .opt_out = arena_printf(f->arena,
+                                                       "pvc -n %s %s " BACKUP_OPT_OUT_KEY "=false",
+                                                       object_meta_read(claim)->namespace_,
+                                                       object_meta_read(claim)->name)});
     }
 }
 

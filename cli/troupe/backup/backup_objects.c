@@ -84,7 +84,8 @@ static err_t decode_all(arena_t *arena, const Steps__PartContent *all, const kin
         const Steps__PartObject *o = all->objects[i];
         const bytes_t key = bytes_of_str(arena_printf(arena, KEYS_REGISTRY "%s", o->place));
         if (keys_kind(&scheme_compiled, key, &(bytes_t){}) != kind) continue;
-        objects[ret->len] = object_decode_stored(arena, kind, (bytes_t){o->value.data, o->value.len});
+        objects[ret->len] =
+            object_decode_stored(arena, kind, (bytes_t){o->value.data, o->value.len});
         if (objects[ret->len])
             ret->len++;
         else if (kind == &persistentvolume_kind || kind == &persistentvolumeclaim_kind)

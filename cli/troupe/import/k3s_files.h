@@ -4,8 +4,8 @@
 #include "cli/troupe/import/import_objects.h"
 #include "cli/troupe/topology/topology.h"
 
-#define K3S_KUBECONFIG   "/etc/rancher/k3s/k3s.yaml"
-#define K3S_REGISTRIES   "/etc/rancher/k3s/registries.yaml"
+#define K3S_KUBECONFIG "/etc/rancher/k3s/k3s.yaml"
+#define K3S_REGISTRIES "/etc/rancher/k3s/registries.yaml"
 
 typedef struct {
     arena_t *arena;

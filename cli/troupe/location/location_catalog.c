@@ -213,7 +213,8 @@ static void add_gaps(arena_t *arena, Catalog__Copy *backup, backup_gaps_t gaps) 
         if (of_owner >= OF_OWNER_MAX) continue;
         Catalog__Gap *gap = msg_new(arena, &catalog__gap__descriptor);
         gap->owner = arena_strdup(arena, gaps.at[i].owner);
-        gap->what = problem_escape(arena, arena_printf(arena, "%.*s", WHAT_MAX_BYTES, gaps.at[i].what));
+        gap->what =
+            problem_escape(arena, arena_printf(arena, "%.*s", WHAT_MAX_BYTES, gaps.at[i].what));
         backup->gaps[backup->n_gaps++] = gap;
     }
 }
@@ -281,8 +282,9 @@ static err_t read_file(const location_catalog_t *c, Catalog__Copy *backup, why_t
     const bool is_encrypted = backup_is_encrypted(path);
     if (!is_encrypted) err = add_volumes(arena, c->at, path, backup, why);
     if (err) return err;
-    backup->source = is_encrypted && !add_noted_volumes(c, backup) ? CATALOG__COPY__SOURCE__ENCRYPTED
-                                                                 : CATALOG__COPY__SOURCE__FILE;
+    backup->source = is_encrypted && !add_noted_volumes(c, backup)
+                         ? CATALOG__COPY__SOURCE__ENCRYPTED
+                         : CATALOG__COPY__SOURCE__FILE;
     return ERR_OK;
 }
 

@@ -1,6 +1,6 @@
 // shared_key - rotates the CA, the key of service accounts or the key of Secrets on all masters.
-#include "cli/troupe/rotate/rotation.h"
 #include "cli/troupe/check/former_k3s.h"
+#include "cli/troupe/rotate/rotation.h"
 #include "cli/troupe/rotate/rotation_plan.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/view/status_query.h"
@@ -126,8 +126,8 @@ err_t rotation_of_shared_key(rotation_t *r, Keys__Purpose purpose, why_t *why) {
     CLEANUP(arena_done) arena_t round = {0};
     rotation_view_t view = {.purpose = purpose, .finishes = r->finishes};
     const Keys__Keyring *done = NULL;
-    err_t err = r->finishes && purpose == KEYS__PURPOSE__CA ? check_no_k3s_clients(r, &arena, why)
-                                                            : ERR_OK;
+    err_t err =
+        r->finishes && purpose == KEYS__PURPOSE__CA ? check_no_k3s_clients(r, &arena, why) : ERR_OK;
     if (!err) err = list_masters(r, &arena, &view.masters, why);
     while (!err && !done) {
         arena_clear(&round);

@@ -1,6 +1,6 @@
 #include "runtime/api/ingress/ingress_plan.h"
-#include "runtime/api/helpers/troupe/object_age.h"
 #include "runtime/api/check.h"
+#include "runtime/api/helpers/troupe/object_age.h"
 #include "runtime/api/ingress/ingress_annotations.h"
 #include "runtime/api/ingress/ingress_fence.h"
 #include "runtime/api/ingress/ingress_shares.h"

@@ -30,7 +30,7 @@ check_text "which is good" ' good' "$(t m1 backup --list | sed -n 2p)"
 end_host w1; mv "$PHOTOS" "$WORK/saved"
 host_add new 21; images; lab_kubelet new
 # shellcheck disable=SC2046
-check "an empty machine replaces the node" until_true 60 cluster new join $(t m1 token create --replace w1 | join_line)
+check "an empty machine replaces the node" until_true 60 t new join $(t m1 token create --replace w1 | replace_line w1) --node-ip "${IP_OF[new]}"
 waits() { ctl get events | grep "hostPath $PHOTOS is missing"; }
 check "the pod waits for its folder" until_true 90 waits
 check "which is not made" test ! -e "$PHOTOS"

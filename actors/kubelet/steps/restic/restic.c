@@ -103,9 +103,9 @@ static void become_restic(const restic_t *r, const char *const *argv,
 typedef struct {
     pid_t pid;
     struct pollfd pipes[2];
-    text_t texts[2]; // its output and its errors
+    text_t texts[2];                          // its output and its errors
     int64_t work_bytes, work_ms, reported_ms; // the first two: at its last progress
-    size_t old_errors_len; // the errors from before its last progress
+    size_t old_errors_len;                    // the errors from before its last progress
 } restic_child_t;
 
 // Returns the last error that restic retries, or NULL. It does so for up to 15 minutes.

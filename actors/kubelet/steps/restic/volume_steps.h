@@ -16,6 +16,6 @@ restic_t volume_step_restic(const node_step_t *step, size_t index);
 const char *volume_step_folder(const node_step_t *step, size_t index);
 // Returns the claim that gets the data of the first volume.
 volume_target_t volume_step_target(const node_step_t *step);
-// Returns what the step may still take of the volumes' disk. It is negative when the step must stop,
-// which is before the node deletes its trash or evicts pods.
+// Returns what the step may still take of the volumes' disk. It is negative when the step must
+// stop, which is before the node deletes its trash or evicts pods.
 mirror_size_t volume_step_room(const node_step_t *step);

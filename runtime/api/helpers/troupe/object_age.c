@@ -19,7 +19,7 @@ void object_age_keep(arena_t *arena, ProtobufCMessage *object) {
     const Meta__ObjectMeta *meta = object_meta_read(object);
     const long long created_s = time_wall_ms(meta->creationtimestamp) / 1000;
     const char *earlier = former_age(meta);
-    object_set_annotation(
-        arena, object, OBJECT_AGE_KEY,
-        arena_printf(arena, "%011lld%s%.200s", created_s, *earlier ? "," : "", earlier));
+    object_set_annotation(arena, object, OBJECT_AGE_KEY,
+                          arena_printf(arena, "%011lld%s%.200s", created_s, *earlier ? "," : "",
+                                       earlier));
 }

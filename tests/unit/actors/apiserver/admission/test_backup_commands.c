@@ -8,10 +8,11 @@ static void create(api_rig_t *rig, const char *text) {
 }
 
 static void allow(api_rig_t *rig, const char *verb, const char *resources) {
-    create(rig, arena_printf(&rig->arena,
-                             "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: "
-                             "{name: %s}, rules: [{apiGroups: [''], verbs: [%s], resources: [%s]}]}",
-                             verb, verb, resources));
+    create(rig,
+           arena_printf(&rig->arena,
+                        "{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: "
+                        "{name: %s}, rules: [{apiGroups: [''], verbs: [%s], resources: [%s]}]}",
+                        verb, verb, resources));
     create(rig, arena_printf(&rig->arena,
                              "{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, "
                              "metadata: {name: %s}, roleRef: {kind: Role, name: %s}, subjects: "

@@ -85,5 +85,6 @@ Test(restore_copy, a_cron_job_is_suspended_and_takes_no_port_of_a_node)
               "spec.jobTemplate.spec.template.spec.containers[0].ports[0].hostPort=80");
     cr_expect_str_eq(copy(&cronjob_kind, job).changes, "suspended, without its hostPort");
     cr_expect(job->spec->has_suspend && job->spec->suspend);
-    cr_expect_eq(job->spec->jobtemplate->spec->template_->spec->containers[0]->ports[0]->hostport, 0);
+    cr_expect_eq(job->spec->jobtemplate->spec->template_->spec->containers[0]->ports[0]->hostport,
+                 0);
 }

@@ -89,7 +89,8 @@ Test(restore_object, a_service_loses_only_what_another_one_has)
         cr_expect_eq(!!s->spec->clusterip, rows[i].keeps_ip, "row %zu", i);
         cr_expect_eq(s->spec->ports[0]->nodeport, rows[i].first_port, "row %zu", i);
         cr_expect_eq(s->spec->ports[1]->nodeport, 30002);
-        cr_expect(freed.cluster_ips == !rows[i].keeps_ip && freed.node_ports == !rows[i].first_port);
+        cr_expect(freed.cluster_ips == !rows[i].keeps_ip &&
+                  freed.node_ports == !rows[i].first_port);
     }
 }
 
@@ -103,8 +104,9 @@ Test(restore_object, the_older_of_two_ingresses_stays_the_older_one)
     Meta__Time *now = build(&arena, &meta__time__descriptor, "seconds=500");
     for (int restores = 0; restores < 2; restores++) {
         for (size_t i = 0; i < LENGTH_OF(both); i++) {
-            restore_object_prepare(
-                &arena, &(restore_object_t){.kind = &ingress_kind, .message = both[i]}, "shop");
+            restore_object_prepare(&arena,
+                                   &(restore_object_t){.kind = &ingress_kind, .message = both[i]},
+                                   "shop");
             object_meta(&arena, both[i])->creationtimestamp = now;
         }
         cr_expect_lt(object_age_compare(object_meta_read(both[0]), object_meta_read(both[1])), 0);

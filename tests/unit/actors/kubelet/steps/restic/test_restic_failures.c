@@ -309,14 +309,10 @@ static err_t restore_while(const char *work) {
 }
 
 Test(restic_failures, a_restore_that_only_writes_makes_progress)
-{
-    cr_expect_eq(restore_while("syswrite F, 0 x 99999"), ERR_OK, "%s", why.text);
-}
+{ cr_expect_eq(restore_while("syswrite F, 0 x 99999"), ERR_OK, "%s", why.text); }
 
 Test(restic_failures, a_restore_that_neither_reads_nor_writes_is_killed)
-{
-    cr_expect_eq(restore_while("sleep 2"), ERR_TIMEOUT);
-}
+{ cr_expect_eq(restore_while("sleep 2"), ERR_TIMEOUT); }
 
 Test(restic_failures, a_file_that_was_deleted_and_made_anew_counts_as_deleted)
 {
