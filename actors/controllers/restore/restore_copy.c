@@ -30,16 +30,18 @@ static bool may_have_fixed_address(const Meta__ObjectMeta *pod) {
 // namespace, or write to the original's bucket.
 static const char *find_refusal(const restore_object_t *o, Core__PodTemplateSpec pods) {
     if (kind_is_custom(o->kind))
-        return only_restricts(o->kind) ? nullptr
-                                       : "its controller could take the original's clients or data";
-    if (o->kind == &ingress_kind) return "it would take the original's hosts";
+        return only_restricts(o->kind)
+                   ? nullptr
+                   : "its controller could take clients or data of the original";
+    if (o->kind == &ingress_kind) return "it would take the hosts of the original";
     if (o->kind == &service_kind && object_controller(o->message))
         return "a controller has made it for the original";
     if (o->kind == &secret_kind &&
         has_prefix(object_meta_read(o->message)->name, "sh.helm.release."))
-        return "Helm would change the original's objects";
-    if (pods.spec && pods.spec->hostnetwork) return "its pods would take the original's ports";
-    if (may_have_fixed_address(pods.metadata)) return "its pods could take the original's address";
+        return "Helm would change the objects of the original";
+    if (pods.spec && pods.spec->hostnetwork) return "its pods would take the ports of the original";
+    if (may_have_fixed_address(pods.metadata))
+        return "its pods could take the address of the original";
     return nullptr;
 }
 
