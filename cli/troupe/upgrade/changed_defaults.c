@@ -1,14 +1,36 @@
 #include "cli/troupe/upgrade/changed_defaults.h"
+#include "actors/apiserver/admission/podsecurity.h"
 #include "actors/gateway/auth/oidc_config.h"
 #include "actors/gateway/gateway_actor.h"
+#include "actors/kubelet/runtime/pull_settings.h"
 #include "cli/client/client_scheme.h"
 #include "cli/troupe/compare/wanted_world_read.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/upgrade/upgrade_network.h"
+#include "cli/troupe/upgrade/upgrade_servers.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
 
 // ---- this machine -------------------------------------------------------------------------------
+static void find_refused_pulls(arena_t *arena, const topology_t *t, text_t *findings) {
+    const kubelet_args_t *kubelet = role_first_args("kubelet", t, arena);
+    registries_t registries;
+    why_t why;
+    if (kubelet && pull_settings_read(arena, kubelet->registries_file, &registries, &why))
+        text_addf(findings, "no image would be pulled: %s\n", why.text);
+}
+
+// Release 0.4.0 writes the cause into such a file, and goes on as root.
+static void find_root_processes(arena_t *arena, const topology_t *t, text_t *findings) {
+    static const char *const marks[] = {"control-keeps-root", "edge-keeps-root"};
+    for (size_t i = 0; i < LENGTH_OF(marks); i++) {
+        char cause[WHY_TEXT_MAX];
+        if (fs_read_start(arena_printf(arena, "%s/%s", t->vars.run, marks[i]), cause, sizeof cause))
+            text_addf(findings, "this process would not start: %.*s\n", (int)strcspn(cause, "\n"),
+                      cause);
+    }
+}
+
 static void find_logins(arena_t *arena, const topology_t *t, text_t *findings) {
     const gateway_args_t *gateway = role_first_args("gateway", t, arena);
     oidc_config_t config = {};
@@ -18,11 +40,15 @@ static void find_logins(arena_t *arena, const topology_t *t, text_t *findings) {
     if (typed_file_read(arena, gateway->authentication_config, &text, nullptr) ||
         oidc_config_parse(arena, gateway->authentication_config, text_str(&text), &config, nullptr))
         return;
-    for (size_t i = 0; i < config.len; i++)
-        if (oidc_issuer_may_name_system(&config.issuers[i]))
+    for (size_t i = 0; i < config.len; i++) {
+        const oidc_issuer_t *issuer = &config.issuers[i];
+        upgrade_servers_check_url(arena_printf(arena, "the issuer %s", issuer->url),
+                                  issuer->discovery_url, issuer->authorities, findings);
+        if (oidc_issuer_may_name_system(issuer))
             text_addf(findings,
                       "logins by %s are refused if their user or a group begins with \"system:\"\n",
-                      config.issuers[i].url);
+                      issuer->url);
+    }
 }
 
 // ---- the cluster --------------------------------------------------------------------------------
@@ -42,12 +68,34 @@ static err_t read_access_policies(client_t *client, arena_t *arena, wanted_world
     return err;
 }
 
-static err_t find_sites(client_t *client, arena_t *arena, text_t *findings, why_t *why) {
+static err_t find_refused_pods(client_t *client, arena_t *arena, admin_list_t namespaces,
+                               text_t *findings, why_t *why) {
+    const kind_t *const kinds[] = {&deployment_kind, &statefulset_kind, &daemonset_kind,
+                                   &cronjob_kind, &pod_kind};
+    for (size_t n = 0; n < namespaces.len; n++) {
+        const ProtobufCMessage *ns = namespaces.at[n];
+        const char *name = object_meta_read(ns)->name;
+        if (!object_label(ns, "pod-security.kubernetes.io/enforce-version")) continue;
+        const char *refusal = nullptr;
+        for (size_t k = 0; !refusal && k < LENGTH_OF(kinds); k++) {
+            admin_list_t all;
+            const err_t err = admin_list(client, arena, kinds[k], name, "", &all, why);
+            if (err) return err;
+            for (size_t i = 0; !refusal && i < all.len; i++)
+                refusal = podsecurity_find_too_new(arena, ns, all.at[i]);
+        }
+        if (refusal) text_addf(findings, "namespace %s: new pods are refused: %s\n", name, refusal);
+    }
+    return ERR_OK;
+}
+
+static err_t find_in_objects(client_t *client, arena_t *arena, text_t *findings, why_t *why) {
     CLEANUP(wanted_world_done) wanted_world_t world = {};
     err_t err = read_access_policies(client, arena, &world, why);
     if (!err) err = wanted_world_read(client, arena, &world, why);
     if (!err) text_add(findings, upgrade_network_changes(arena, &world));
-    return err;
+    if (!err) err = find_refused_pods(client, arena, world.namespaces, findings, why);
+    return err ? err : upgrade_servers_check(client, findings, why);
 }
 
 static err_t ask_if_older(client_t *client, arena_t *arena, bool *ret_is_older, why_t *why) {
@@ -67,7 +115,7 @@ static void find_on_master(arena_t *arena, const topology_t *t, text_t *findings
     err_t err = admin_connect(&t->vars, CONNECT_WAIT_MS, &client, &why);
     if (!err) err = ask_if_older(client, arena, &is_older, &why);
     if (is_older) find_logins(arena, t, findings);
-    if (is_older) err = find_sites(client, arena, findings, &why);
+    if (is_older) err = find_in_objects(client, arena, findings, &why);
     client_destroy(&client);
     if (err) text_addf(findings, "the cluster's objects cannot be checked: %s\n", why.text);
 }
@@ -75,5 +123,7 @@ static void find_on_master(arena_t *arena, const topology_t *t, text_t *findings
 void changed_defaults_find(arena_t *arena, const topology_t *t, text_t *findings) {
     if (!fs_is_missing(arena_printf(arena, "%s/" CHANGED_DEFAULTS_ACCEPTED, t->vars.config)))
         return;
+    find_refused_pulls(arena, t, findings);
+    find_root_processes(arena, t, findings);
     if (role_is_in(t, "apiserver")) find_on_master(arena, t, findings);
 }

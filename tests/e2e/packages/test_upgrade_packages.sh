@@ -45,6 +45,33 @@ check_text "the upgrade names the site that would fail" 'nothing was changed.*to
     "$(on_machine 'dpkg -i /debs/*.deb 2>&1' | tr '\n' ' ')"
 check_text "both packages are as they were" '^0.4.0 0.4.0 $' "$(versions)"
 check "and the old version serves" until_true 60 eval 'server | grep ^0.4'
+
+# ---- a webhook, a registry and a pod that Kubernetes would refuse
+hook() { # NAME PORT [OPENSSL FLAGS]
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 2 -subj /CN=localhost "${@:3}" \
+        -keyout "$WORK/$1.key" -out "$WORK/$1.crt" 2> /dev/null
+    ip netns exec "$LAB-m1" python3 "$here/tests/e2e/webhook_server.py" "$2" "$WORK/$1.crt" "$WORK/$1.key" > "$WORK/$1.log" 2>&1 & JOBS+=($!)
+    await 10 grep -q listening "$WORK/$1.log"
+    ctl apply -f - > /dev/null <<< "{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: $1},
+        webhooks: [{name: a.example.com, admissionReviewVersions: [v1], sideEffects: None,
+        clientConfig: {caBundle: $(base64 -w0 "$WORK/$1.crt"), url: 'https://localhost:$2/$1'}}]}"
+}
+hook check 8443 -addext subjectAltName=DNS:localhost; hook label 8444 -addext subjectAltName=DNS:localhost; hook nameless 8445
+inside sh -c 'cat > /etc/troupe/registries.yaml' <<< 'mirrors: {docker.io: {endpoint: ["https://mirror.test"], rewrite: {"^a/(.*)": "b/$1-c"}}}'
+ctl create -f - > /dev/null 2>&1 << 'END'
+{apiVersion: v1, kind: Namespace, metadata: {name: pinned, labels: {pod-security.kubernetes.io/enforce: baseline, pod-security.kubernetes.io/enforce-version: v1.22}}}
+---
+{apiVersion: apps/v1, kind: Deployment, metadata: {name: d, namespace: pinned}, spec: {replicas: 0, selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}},
+  spec: {securityContext: {sysctls: [{name: net.ipv4.tcp_keepalive_time, value: "60"}]}, containers: [{name: c, image: busybox}]}}}}
+END
+said=$(on_machine 'dpkg-deb -x /debs/troupe_*.deb /root/new && /root/new/usr/bin/troupe upgrade --check 2>&1')
+check_text "a check names a certificate without a name" 'WebhookConfiguration nameless: .*Common Name' "$said"
+check_text "a webhook that patches while it validates" 'WebhookConfiguration label: .*answers with a patch' "$said"
+check "but no sound one" prints_no_line 'WebhookConfiguration check' echo "$said"
+check_text "a rewrite that has no effect" 'no image would be pulled: .*registries.yaml' "$said"
+check_text "and a pinned version of Pod Security" 'namespace pinned: new pods are refused' "$said"
+ctl delete validatingwebhookconfiguration/{label,nameless} namespace/pinned > /dev/null; inside rm /etc/troupe/registries.yaml
+
 inside systemctl stop troupe
 check_text "a master that does not run cannot be checked" "objects cannot be checked" "$(on_machine 'dpkg -i /debs/*.deb 2>&1')"
 inside systemctl start troupe

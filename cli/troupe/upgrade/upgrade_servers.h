@@ -1,0 +1,12 @@
+// upgrade_servers - calls the servers that the API server calls, with this release's checks.
+//
+// Only a server's answer shows its certificate and the form of its reviews. An admission webhook
+// gets a review that is a dry run, and other servers get a GET.
+#pragma once
+#include "cli/troupe/admin/admin_api.h"
+
+// Adds a line for each webhook and aggregated API whose calls would fail, or that does not answer.
+[[nodiscard]] err_t upgrade_servers_check(client_t *client, text_t *findings, why_t *why);
+// The same for a server of the configuration. `authorities` is PEM; "": those of this machine.
+void upgrade_servers_check_url(const char *what, const char *url, const char *authorities,
+                               text_t *findings);
