@@ -31,10 +31,10 @@ done
 
 check "the CA is rotated" until_true 60 on s1 troupe rotate ca
 check "in the overlap the old kubeconfig works" kube get nodes
-tied=$WORK/s1/etc/troupe/k3s-client-ca.crt
-cp "$tied" "$WORK/tied"; sed -i 1d "$tied"
+tied=/etc/troupe/k3s-client-ca.crt
+on s1 cp $tied "$WORK/tied"; on s1 sed -i 1d $tied
 check_text "it does not end while a CA of k3s would stay" 'certificates of k3s would stay valid' "$(on s1 troupe rotate ca --finish --force 2>&1)"
-cp "$WORK/tied" "$tied"
+on s1 cp "$WORK/tied" $tied
 check "the overlap ends" on s1 troupe rotate ca --finish --force
 is_refused() { grep -i 'logged in\|unauthorized' <(kube get nodes 2>&1); }
 check "and with it the client certificates of k3s" until_true 30 is_refused
