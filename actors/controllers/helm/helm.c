@@ -495,6 +495,7 @@ static bytes_t stored_revision(controller_t *c, const kind_t *kind, const record
 // write. Returns false if the revision cannot be read.
 static bool fail_revision(controller_t *c, const kind_t *kind, const record_t *r,
                           const char *inputs) {
+    assert(r); // a pending or repaired release has a revision
     arena_t *arena = controller_arena(c);
     const char *failed = helm_revision_as_failed(arena, stored_revision(c, kind, r));
     if (!failed) return false;

@@ -51,7 +51,7 @@ static long pid_in(arena_t *arena, const char *info) {
 // ---- sandboxes ----------------------------------------------------------------------------------
 static bool is_same_file(int a, int b) {
     struct stat one, other;
-    return !fstat(a, &one) && !fstat(b, &other) && one.st_dev == other.st_dev &&
+    return a >= 0 && b >= 0 && !fstat(a, &one) && !fstat(b, &other) && one.st_dev == other.st_dev &&
            one.st_ino == other.st_ino;
 }
 
@@ -181,6 +181,7 @@ static void read_host_mounts(pod_reader_t *r, long pid) {
 // namespace. Returns a descriptor of that root; -1: the process has ended.
 static int read_container_mounts(pod_reader_t *r, int process, map_t *table) {
     CLEANUP(close_fdp) int self = open("/proc/self", O_PATH | O_CLOEXEC);
+    if (self < 0) return -1;
     CLEANUP(close_fdp) int own = openat(self, "ns/mnt", O_RDONLY | O_CLOEXEC);
     CLEANUP(close_fdp) int other = own_process_namespace(process, "mnt");
     CLEANUP(text_done) text_t text = TEXT_HEAP;
