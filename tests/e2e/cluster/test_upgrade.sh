@@ -4,7 +4,7 @@
 # every host, and a writer uses every master. After each step the mixed cluster must roll out a deployment.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
-RELEASE=2b0de822 NEW=$BIN MASTERS=(m1 m2 m3) WORKERS=(w1 w2)
+RELEASE=64633466 NEW=$BIN MASTERS=(m1 m2 m3) WORKERS=(w1 w2)
 lab_new
 OLD=$("$here/tests/build_released" $RELEASE 2> "$WORK/build.log")
 case $? in
@@ -14,8 +14,6 @@ case $? in
 esac
 i=10
 for h in "${MASTERS[@]}" "${WORKERS[@]}"; do host_add "$h" $((i += 1)); lab_kubelet "$h"; ln -s "$OLD" "$WORK/$h/bin"; done
-# The old release refuses the option rootDir, so each host gets its own /var/lib.
-for h in "${HOSTS[@]}"; do sed -i '/^rootDir:/d' "$WORK/$h/config/kubelet.yaml"; host_empty_folder "$h" /var/lib; done
 images || exit 1
 lab_tool load
 
@@ -137,13 +135,7 @@ check_text "status lists the versions" 'The versions differ' "$(t m1 status 2>&1
 # An old master drops what it does not know. So a new field must be refused while such a master is a member.
 fields m1 > "$WORK/fields"
 check "the fields of all kinds are listed ($(wc -l < "$WORK/fields"))" grep -q '^pods [0-9]* imagePullPolicy$' "$WORK/fields"
-new_fields() { comm -23 "$WORK/fields" <(fields m2) | awk '!/^(mutatingadmission|backups|restores|volumemoves|upgrades)/ { print $3 }' | LC_ALL=C sort -u; }
-check_empty "the old masters lack only those of tests/data/new_fields" diff <(sed '/^#/d' "$here/tests/data/new_fields" | xargs -n 1 | LC_ALL=C sort -u) <(new_fields)
-check_text "a pod with one is refused" 'hostnameOverride needs Troupe 0.2.0 on all masters' \
-    "$(ctl_on m1 create -f - 2>&1 <<< '{apiVersion: v1, kind: Pod, metadata: {name: new}, spec: {hostnameOverride: a, containers: [{name: c, image: busybox}]}}')"
-check_text "so is the rotation of a machine's key" 'machine m2 has an earlier release' "$(t m1 rotate machine m1 --force --timeout 2 2>&1)"
-check_text "so is a rotation of shared keys" 'master m2 .* earlier release' "$(t m1 rotate secrets --timeout 2 2>&1)"
-check "which has changed nothing" test ! -e "$WORK/m1/data/pki/keyring"
+check_empty "the old masters lack none of them" diff "$WORK/fields" <(fields m2)
 for h in m2 m3 "${WORKERS[@]}"; do install "$h" "$NEW"; done
 check_empty "status lists no versions when they are the same" sed -n '/versions differ/p' <(t m1 status 2>&1)
 BIN=$NEW check_agreement
@@ -153,7 +145,7 @@ touch "$WORK/stop"; wait "$WRITER"
 for h in "${MASTERS[@]}"; do check_empty "$h has all $(wc -l < "$WORK/acked") acknowledged writes" lost_writes "$h"; done
 note "$FAILED of $ALL requests failed"
 
-# ---- the old release restores and resets, and does not know the record of the data folder ---------------------------
+# ---- the old release restores and resets ---------------------------------------------------------------------------
 upgrades_again() { # WHAT
     check_text "$1: upgrade --check accepts the data" '^It accepts' "$(new_t m1 upgrade --check 2>&1)"
     troupe m1 down --run-dir "$WORK/m1/run" > /dev/null
@@ -170,4 +162,4 @@ images
 check "… and founds another cluster" cluster m1 init
 upgrades_again "after a reset"
 for h in "${HOSTS[@]}"; do power_cut "$h"; done
-ends_without_cluster "the old release cannot compare its nodes with the API"
+ends_without_cluster "its machines are off"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Two masters and a witness of release 0.2.0 run under systemd, with the machine's containerd. They are upgraded by hand
+# Two masters and a witness of release 0.4.0 run under systemd, with the machine's containerd. They are upgraded by hand
 # to the single file, and then by `troupe upgrade`. The files and commands of the old release must go on working.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
@@ -9,7 +9,7 @@
 . "$here/tests/e2e/boot.sh"
 # shellcheck source=tests/e2e/packages.sh
 . "$here/tests/e2e/packages.sh"
-RELEASE=ed129847
+RELEASE=64633466
 [ -x "$SYSTEMD" ] || { skip "$0" "no systemd here"; exit 0; }
 bare_new
 OLD=$("$here/tests/build_released" $RELEASE 2> "$WORK/build.log")
@@ -36,7 +36,7 @@ line=$(type_on m1 troupe init --workload --timeouts patient | join_line)
 check "m2 joins as a master" type_on m2 troupe join "$line" --master --workload
 await 60 ctl wait --for=condition=StoreMember machine/m2 --timeout=5s
 check "x1 joins as a witness" type_on x1 troupe join "$line" --witness
-check "a network feature is turned off" type_on m1 troupe network kubeletPort=off
+check "a network feature is turned off" type_on m1 troupe config set kubeletPort=off
 check "a user gets a file" type_on m1 'troupe user anna > anna.cluster'
 check "a snapshot is saved" type_on m1 troupe snapshot save old.snap
 bare_objects | ctl create -f - > /dev/null
@@ -60,7 +60,7 @@ check "the Ingress answers" until_true 30 bare_answers m2
 # ---- files and commands of the old release -----------------------------------------------------------------------
 check_text "the settings are those of before" '^timeouts patient .* kubeletPort off .* maxPods 42 /etc/troupe/kubelet.yaml:2$' \
     "$(type_on m2 troupe config show timeouts kubeletPort maxPods | tail -n +2 | xargs)"
-check "the old verbs change them" type_on m1 'troupe network kubeletPort=on && troupe timeouts patient && troupe api-address'
+check "they can be changed" type_on m1 'troupe config set kubeletPort=on'
 check "the user's file works with both clients" type_on m1 'troupectl --config anna.cluster get nodes && old/troupectl --config anna.cluster get nodes'
 check "the old snapshot is accepted" type_on m1 'troupe snapshot status old.snap'
 ctl rollout restart daemonset/web > /dev/null
