@@ -1,4 +1,5 @@
 // How containerd-extra.toml is merged into Troupe's configuration, and which mistakes are reported.
+#include "actors/kubelet/runtime/containerd.h"
 #include "actors/kubelet/runtime/containerd_extra.h"
 #include "support/leaks.h"
 
@@ -55,6 +56,24 @@ Test(containerd_extra, a_mistake_is_reported_with_its_line)
         const char *error = merged(&arena, rows[i][0]);
         cr_expect(has_prefix(error, rows[i][1]), "%s: %s", rows[i][0], error);
     }
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(containerd_extra, the_files_of_the_host_are_not_imported)
+{
+    arena_t arena = {};
+    text_t config = {.arena = &arena};
+    const kubelet_args_t args = {.data_dir = "/d",
+                                 .run_dir = "/r",
+                                 .oci_runtime = "runc",
+                                 .sandbox_image = "pause",
+                                 .cni_bin_dir = "/c"};
+    why_t why = {};
+    containerd_config(&args, &(containerd_probe_t){}, &config);
+    cr_assert_not(containerd_extra_merge("x", "oom_score = -9\n", &config, &why), "%s", why.text);
+    const char *imports = strstr(config.at, "\nimports = []\n");
+    cr_expect(imports && imports < strstr(config.at, "\n["), "%s", config.at);
     arena_done(&arena);
     ASSERT_NO_LEAKS();
 }
