@@ -21,7 +21,8 @@ err_t first_keyring_make(const char *dir, why_t *why) {
     Keys__Key key;
     Keys__Step step = KEYS__STEP__INIT;
     step.purpose = KEYS__PURPOSE__SECRETS;
-    err_t err = make_ca(dir, why);
+    err_t err = fs_make_dirs(dir, 0755, why);
+    if (!err) err = make_ca(dir, why);
     if (!err) err = make_ca(arena_printf(&arena, "%s/front-proxy", dir), why);
     if (!err) err = keyring_from_files(&arena, dir, &ring, why);
     if (!err) err = new_key_make(&arena, ring, &step, &key, why);

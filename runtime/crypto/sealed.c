@@ -253,8 +253,10 @@ const char *sealed_problem(arena_t *arena, const sealed_keys_t *keys, bytes_t pl
             arena,
             "is encrypted with key \"%s\": add it to the file that encryptionKeys names if it is "
             "your own. If Troupe made it, type `sudo troupe restore FILE --keys` with the "
-            "newest backup, and restart Troupe",
-            text);
+            "newest backup, and restart Troupe. If it is lost for good, let that file have a new "
+            "key "
+            "and the line \"%s lost\"",
+            text, text);
     return arena_printf(arena,
                         "is encrypted with another key \"%s\" than this master has: add the "
                         "original line to the file that encryptionKeys names. If that key is lost "

@@ -278,7 +278,7 @@ Y
 # All masters use the certificate authority that the first one makes.
 copy_pki() { # FROM TO…
     local pki=$WORK/$1/data/pki h; shift
-    await 10 test -s "$pki/front-proxy/ca.crt" # the last of its files
+    await 10 test -s "$pki/secrets.keys" # the last of its files
     for h in "$@"; do cp -r "$pki" "$WORK/$h/data/"; done
 }
 

@@ -24,7 +24,6 @@ bool start_plan_makes_keys(const start_view_t *view) {
     for (size_t i = 0; i < view->stores_len; i++) {
         const start_store_t *s = &view->stores[i];
         if (s->is_recorded || s->has_log || s->is_marked || s->joins) return false;
-        if (s->has_peers && !view->lacks_ca) return false;
     }
     return view->stores_len > 0;
 }

@@ -52,8 +52,7 @@ typedef struct {
 } start_plan_t;
 
 start_plan_t start_plan(const start_view_t *view);
-// Returns true if this start founds the cluster, and its keys are made here. Masters that found a
-// cluster together get their keys from the one that makes the CA.
+// Returns true if this start founds the cluster, alone or with others, and so makes a keyring.
 bool start_plan_makes_keys(const start_view_t *view);
 // Returns true if this store starts with the mark, and gets its data from the other members.
 bool start_plan_rebuilds(const start_view_t *view, size_t store);

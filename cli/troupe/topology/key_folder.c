@@ -1,6 +1,7 @@
 #include "cli/troupe/topology/key_folder.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/crypto/first_keyring.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/keyring_lineage.h"
 #include "runtime/crypto/pki.h"
@@ -134,7 +135,8 @@ static const char *advise_last_way(const key_folder_t *f, key_occasion_t occasio
                "a rotation: `sudo troupe accept keys`. Repeat that rotation afterwards";
     if (part == KEY_PART_SECRETS)
         return ". No Secret can be read without it. If all backups are older than the last `troupe "
-               "rotate secrets`, restore one without --keys";
+               "rotate secrets`, restore one without --keys. Without any, the only master can give "
+               "up its Secrets: `sudo troupe accept keys`";
     if (key_copy_is_sound(part, f->own.copies.of[part]))
         return ". If you have replaced it on purpose: `sudo troupe accept keys`";
     // With a new key a master would refuse the tokens and certificates of its peers.
@@ -286,6 +288,17 @@ static err_t replace_part(const key_folder_t *f, key_part_t part, why_t *why) {
     return err;
 }
 
+// The stored Secrets stay as they are. The API does not serve until their key is back, or the user
+// has declared it lost (sealed.h).
+static err_t replace_secrets(key_folder_t *f, why_t *why) {
+    key_folder_t made;
+    err_t err = set_file_aside(f, key_copies_names.of[KEY_PART_SECRETS].secret, why);
+    if (!err) err = first_keyring_make(f->dir, why);
+    if (!err) err = key_folder_read(f->arena, f->dir, &(key_record_t){0}, &made, why);
+    if (!err) f->record = key_folder_record(&made);
+    return err;
+}
+
 err_t key_folder_accept(key_folder_t *f, bool may_make_keys, why_t *why) {
     key_folder_t present;
     key_copies_t files;
@@ -298,13 +311,15 @@ err_t key_folder_accept(key_folder_t *f, bool may_make_keys, why_t *why) {
     }
     present.own.copies = files;
     for (key_part_t part = 0; part < KEY_PART_COUNT; part++)
-        if (f->record.ids[part] && !key_copy_is_sound(part, files.of[part]) &&
-            (!may_make_keys || part == KEY_PART_SECRETS))
+        if (f->record.ids[part] && !key_copy_is_sound(part, files.of[part]) && !may_make_keys)
             return why_set(why, ERR_NOT_FOUND, "%s, and no new one can take its place",
                            describe_fault(&present, part));
     err = set_file_aside(f, KEYRING_FILE, why);
     for (key_part_t part = 0; !err && may_make_keys && part < KEY_PART_SECRETS; part++)
         if (!key_copy_is_sound(part, files.of[part])) err = replace_part(f, part, why);
+    if (!err && f->record.ids[KEY_PART_SECRETS] &&
+        !key_copy_is_sound(KEY_PART_SECRETS, files.of[KEY_PART_SECRETS]))
+        return replace_secrets(f, why);
     if (!err) err = keyring_read_copies(f->arena, f->dir, &files, why);
     for (key_part_t part = 0; !err && part < KEY_PART_COUNT; part++)
         if (part != KEY_PART_SECRETS || f->record.ids[part])

@@ -33,8 +33,8 @@ err_t key_folder_check_running(const key_folder_t *folder, why_t *why) MUST_USE;
 // Checks, then writes. Afterwards only `folder->record` is current, and the caller must store it.
 err_t key_folder_mend(key_folder_t *folder, key_occasion_t occasion, why_t *why) MUST_USE;
 // Takes the files as they are, whatever the record says. A keyring with other keys is set aside.
-// With `may_make_keys` so is a damaged key, and a new one takes its place; never that of
-// Secrets. The caller must store `folder->record`.
+// With `may_make_keys` so is a damaged key, and a new one takes its place. The
+// caller must store `folder->record`.
 err_t key_folder_accept(key_folder_t *folder, bool may_make_keys, why_t *why) MUST_USE;
 // Returns the record for the present keys. A part that is lost stays in it.
 key_record_t key_folder_record(const key_folder_t *folder);

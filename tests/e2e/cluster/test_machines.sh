@@ -43,6 +43,7 @@ check_text "a machine without the folder is told what to do" "folder of machines
     "$(troupe m1 run -f @cluster-master --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1" --node master-1 --node-ip "${IP_OF[m1]}" 2>&1)"
 start m1 master > "$WORK/m1/start.log" 2>&1 & first=$!
 copy_pki m1 m2 m3
+rm "$WORK"/m2/data/pki/{keyring,secrets.keys} # it gets only the CA, as from a user who has one
 # The witness has a short watchdog, for the last part.
 sed 's/^- name: .*/&\n  hangAfter: 4s/' "$here/configs/cluster-witness.yaml" > "$WORK/witness.yaml"
 check "the witness starts" troupe w run -d -f "$WORK/witness.yaml" --data "$WORK/w/data" --run-dir "$WORK/w/run" --config-dir "$WORK/w/config" --node witness --node-ip "${IP_OF[w]}" --wait 60
@@ -51,6 +52,10 @@ check "the second master starts" start m2 master
 soon "both masters are Ready" is_ready m1
 has_machines() { [ "$(ctl_on m2 get machines -o name | sed 's|.*/||' | xargs)" = "$*" ]; }
 soon "the masters register all machines" has_machines master-1 master-2 witness
+await 30 ctl_on m2 create secret generic word --from-literal=a=sesame-in-a-secret; ctl_on m2 create configmap word --from-literal=a=sesame-in-a-map > /dev/null
+check_text "a master that was given a CA encrypts Secrets, too" '^sesame-in-a-map$' "$(grep -rhoaE 'sesame-in-a-(secret|map)' "$WORK"/m[12]/data/store | sort -u | xargs)"
+check "and the other one reads them" until_true 30 ctl_on m1 get secret word
+check "both have the same keys" until_true 30 cmp "$WORK"/m[12]/data/pki/keyring
 pids() { echo "$(pid_of master-1 m1) $(pid_of master-2 m2)"; }
 before=$(pids)
 

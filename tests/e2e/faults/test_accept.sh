@@ -33,6 +33,18 @@ check "a lost CA is given up as advised" obey m1
 check "the master starts" t m1 up -d
 check "with its Secrets" ctl get secret word
 
+# ---- all keys of another one, which has no backup
+host_add x 19; lab_kubelet x; t x up -d > /dev/null
+await 60 ctl_on x create secret generic word --from-literal=a=b; ctl_on x create configmap kept > /dev/null
+lost=$(cut -d ' ' -f 1 "$WORK/x/data/pki/secrets.keys"); down x; rm -r "$WORK/x/data/pki"
+check "lost keys are given up as advised" obey x
+t x up -d --wait 1 > /dev/null
+check "status names the key of the Secrets" until_true 60 eval "t x status | grep '\"$lost lost\"'"
+down x; (umask 077; printf 'own %s\n%s lost\n' "$(head -c 32 /dev/urandom | base64)" "$lost" > "$WORK/x/own.keys")
+check "with that line the master serves" t x up -d --encryption-keys "$WORK/x/own.keys"
+check "its other objects" ctl_on x get configmap kept
+down x
+
 # ---- the first of two masters gives its data folder up
 read -ra line < <(t m1 token create --master | join_line)
 check "a second master joins" cluster m2 join "${line[@]}" --master

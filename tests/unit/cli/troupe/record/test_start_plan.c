@@ -70,7 +70,7 @@ Test(start_plan, only_the_start_that_founds_a_cluster_makes_keys)
         bool lacks_ca, makes_keys;
     } rows[] = {{.makes_keys = true},
                 {.store.has_peers = true, .lacks_ca = true, .makes_keys = true},
-                {.store.has_peers = true},
+                {.store.has_peers = true, .makes_keys = true},
                 {.store.has_log = true, .lacks_ca = true},
                 {.store.is_recorded = true, .lacks_ca = true},
                 {.store.is_marked = true, .lacks_ca = true},
