@@ -145,6 +145,8 @@ static const node_t *parse_json(arena_t *arena, const char *json, size_t len) {
 
 static void add_image(registry_t *r, const char *whole, const char *digest, const char *type) {
     char *stand_in CLEANUP(free_charp) = r->is_installed ? image_stand_in_name(whole) : NULL;
+    if (whole && streq(whole, "docker.io/library/busybox:latest") && r->is_installed)
+        add_image(r, REGISTRY_CHECK_IMAGE, digest, type);
     if (stand_in) whole = stand_in;
     r->names += whole != NULL;
     if (!whole || map_get(&r->images, whole) || map_len(&r->images) >= REGISTRY_IMAGES_MAX) return;

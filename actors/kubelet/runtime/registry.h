@@ -25,6 +25,9 @@ enum {
     REGISTRY_PART_MAX_BYTES = 256 << 10,
 };
 
+// A second name of the installed busybox. A node that has pulled it still has no stand-in.
+#define REGISTRY_CHECK_IMAGE "check.troupe.invalid/busybox:latest"
+
 typedef struct registry registry_t;
 // Listens on 127.0.0.1, `port` 0: any. The folders need not exist yet; `installed_dir` may be NULL.
 err_t registry_new(const char *images_dir, const char *installed_dir, uint16_t port,

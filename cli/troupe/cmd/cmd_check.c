@@ -2,6 +2,7 @@
 // API, and sends real traffic.
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/runtime/registry.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/runtime_client.h"
 #include "cli/troupe/backup/backup_config.h"
@@ -21,6 +22,7 @@
 #include "cli/troupe/topology/topology_machines.h"
 #include "cli/troupe/topology/vars.h"
 #include "cli/troupe/view/status_query.h"
+#include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
 #include "runtime/problems/problem_table.h"
 #include "runtime/status/node_problems.h"
@@ -45,7 +47,7 @@ static const option_t options[] = {
     {"witness", 0, OPTION_FLAG, offsetof(check_args_t, witness), NULL,
      "before `join --witness`: check what a witness needs"},
     {"image", 0, OPTION_STRING, offsetof(check_args_t, image), "IMAGE",
-     "the image of the test pods [busybox]"},
+     "the image of the test pods [Troupe's own busybox]"},
     {"wait", 0, OPTION_COUNT, offsetof(check_args_t, retry_s), "SECONDS",
      "how long a difference may last, and a test pod retries a request [30]"},
     {"no-traffic", 0, OPTION_FLAG, offsetof(check_args_t, no_traffic), NULL,
@@ -152,12 +154,19 @@ static void report_runtime(check_report_t *report, arena_t *arena, const topolog
 }
 
 // ---- the cluster --------------------------------------------------------------------------------
+static const char *choose_image(arena_t *arena) {
+    CLEANUP(free_charp) char *installed = registry_installed_dir();
+    const bool has_own =
+        installed && !fs_is_missing(arena_printf(arena, "%s/busybox.tar", installed));
+    return has_own ? REGISTRY_CHECK_IMAGE : "busybox";
+}
+
 static err_t report_traffic(check_report_t *report, arena_t *arena, client_t *client,
                             const check_args_t *a, const char **nodes, size_t len, why_t *why) {
     CLEANUP(close_fdp) int lock = -1;
     err_t err = lock_take(arena_printf(arena, "%s/check.lock", a->vars.run), 0, &lock, why);
     if (err) return why_wrap(why, err, "another check runs, or sudo is missing");
-    check_plan_t plan = {.image = a->image,
+    check_plan_t plan = {.image = a->image ? a->image : choose_image(arena),
                          .retry_s = a->retry_s,
                          .targets = ARENA_ARRAY(arena, check_target_t, len),
                          .len = len};
@@ -241,7 +250,7 @@ static err_t check(check_report_t *report, arena_t *arena, const check_args_t *a
 }
 
 err_t cmd_check(int argc, char **argv, why_t *why) {
-    check_args_t args = {.image = "busybox", .retry_s = RETRY_S};
+    check_args_t args = {.retry_s = RETRY_S};
     err_t err = options_parse(options, argc - 1, argv + 1, &args, args.nodes, NODES_MAX,
                               &args.nodes_len, why);
     if (err) return err;

@@ -70,6 +70,7 @@ check "the pod runs all the same" ctl wait --for=condition=Ready pod/large --tim
 
 # ---- stand-ins
 restart_worker() { troupe w1 down --run-dir "$WORK/w1/run" > /dev/null && cluster w1 up -d "$@" > /dev/null; } # [OPTION…]
+check_text "troupe check needs no registry" "^ok.*w1" "$(cluster m1 check w1 2>&1 | grep -v FAILED | grep -i dns)"
 check "by default no stand-in runs in place of busybox" is_refused strict busybox Always 'Error: ErrImagePull'
 ctl delete pod strict > /dev/null; restart_worker --stand-in-images
 check "with the setting busybox runs without a registry" runs offline busybox Always
