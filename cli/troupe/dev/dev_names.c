@@ -70,10 +70,16 @@ static bool move_from_cache(arena_t *arena, const char *former, const char *link
         fs_make_dirs(arena_printf(arena, "%s/clusters", state), 0700, nullptr))
         return false;
     const char *name = target + strlen("../"), *folder = arena_printf(arena, "%s/%s", state, name);
-    (void)rename(arena_printf(arena, "%s/%s", dev_folder_cache(arena), name), folder);
+    if (rename(arena_printf(arena, "%s/%s", dev_folder_cache(arena), name), folder) &&
+        errno == EXDEV && fs_is_missing(folder))
+        (void)fprintf(stderr,
+                      "warning: cache cleaners can delete the cluster %s. Move it: mv %s/%s %s\n",
+                      basename(former), dev_folder_cache(arena), name, state);
     if (fs_is_missing(folder)) return false;
-    (void)rename(arena_printf(arena, "%s.lock", former), arena_printf(arena, "%s.lock", link));
-    return !rename(former, link);
+    if (fs_write(arena_printf(arena, "%s.lock", link), "", 0, nullptr) || symlink(target, link))
+        return false;
+    (void)unlink(former);
+    return true;
 }
 
 static err_t link_of(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
@@ -247,7 +253,8 @@ err_t dev_names_stop(const char *name, why_t *why) {
     const char *link = "";
     const err_t err = link_of(&arena, name, &link, why);
     if (err) return err;
-    if (is_kept(link) && dev_record_exists(link)) return end_keeper(name, link, why);
+    if (is_kept(link) && dev_record_exists(link)) // link_of moves a stopped one out of the cache
+        return end_keeper(name, link, why) ? ERR_TIMEOUT : link_of(&arena, name, &link, why);
     if (!keeper_of(link)) return not_found(name, why);
     return why_set(why, ERR_UNSUPPORTED,
                    "the cluster %s is not kept on disk, or is still starting; `troupe dev delete "
