@@ -12,11 +12,13 @@ enum { FILES_MAX = 8 };
 typedef struct {
     store_ops_t ops;
     const char *timeout;
-    bool checks;
+    bool checks, checks_defaults;
 } upgrade_flags_t;
 
 static const option_t options[] = {
     {"check", 0, OPTION_FLAG, offsetof(upgrade_flags_t, checks), NULL, "restart nothing"},
+    {"check-defaults", 0, OPTION_FLAG, offsetof(upgrade_flags_t, checks_defaults), NULL,
+     "only look for what would fail by this program's new defaults"},
     {"timeout", 0, OPTION_STRING, offsetof(upgrade_flags_t, timeout), "DURATION",
      "a machine that is not healthy after this time goes back [3m]"},
     VARS_FOLDER_OPTIONS(upgrade_flags_t, ops.vars),
@@ -50,7 +52,9 @@ err_t cmd_upgrade(int argc, char **argv, why_t *why) {
             "With --check and no file, it says whether this machine may be restarted with this "
             "program.",
             options);
-    if (!flags.checks && !request.paths_len)
+    if (flags.checks_defaults && (flags.checks || request.paths_len))
+        return why_set(why, ERR_USAGE, "--check-defaults takes no file and no --check");
+    if (!flags.checks && !flags.checks_defaults && !request.paths_len)
         return why_set(why, ERR_USAGE, "name the single file of the new version, or add --check");
     if (request.paths_len && geteuid())
         return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
@@ -59,6 +63,7 @@ err_t cmd_upgrade(int argc, char **argv, why_t *why) {
     err = read_timeout(flags.timeout, &request.timeout_s, why);
     if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
+    if (flags.checks_defaults) return upgrade_check_if_older(&arena, &flags.ops.vars, why);
     return request.paths_len ? upgrade_cluster(&flags.ops, &request, why)
                              : upgrade_check_machine(&flags.ops, &arena, why);
 }

@@ -53,10 +53,9 @@ static void find_logins(arena_t *arena, const topology_t *t, text_t *findings) {
 
 // ---- the cluster --------------------------------------------------------------------------------
 // The controllers of 0.4.0 do not publish these kinds.
-static err_t read_access_policies(client_t *client, arena_t *arena, wanted_world_t *world,
-                                  why_t *why) {
-    const scheme_t *scheme = nullptr;
-    err_t err = client_scheme(client, arena, &scheme, why);
+static err_t read_access_policies(client_t *client, arena_t *arena, const scheme_t *scheme,
+                                  wanted_world_t *world, why_t *why) {
+    err_t err = ERR_OK;
     for (gateway_api_kind_t k = GATEWAY_API_FIRST_FOREIGN; !err && k < GATEWAY_API_KINDS; k++) {
         const gateway_api_names_t names = gateway_api_names[k];
         const kind_t *served = scheme_by_plural(scheme, names.group, "", names.plural);
@@ -64,7 +63,6 @@ static err_t read_access_policies(client_t *client, arena_t *arena, wanted_world
         const kind_t kind = gateway_api_kind(k, served->version);
         err = admin_list(client, arena, &kind, "", "", &world->gateway_api[k], why);
     }
-    scheme_unref(&scheme);
     return err;
 }
 
@@ -91,11 +89,15 @@ static err_t find_refused_pods(client_t *client, arena_t *arena, admin_list_t na
 
 static err_t find_in_objects(client_t *client, arena_t *arena, text_t *findings, why_t *why) {
     CLEANUP(wanted_world_done) wanted_world_t world = {};
-    err_t err = read_access_policies(client, arena, &world, why);
+    const scheme_t *scheme = nullptr;
+    err_t err = client_scheme(client, arena, &scheme, why);
+    if (!err) err = read_access_policies(client, arena, scheme, &world, why);
     if (!err) err = wanted_world_read(client, arena, &world, why);
     if (!err) text_add(findings, upgrade_network_changes(arena, &world));
     if (!err) err = find_refused_pods(client, arena, world.namespaces, findings, why);
-    return err ? err : upgrade_servers_check(client, findings, why);
+    if (!err) err = upgrade_servers_check(client, &world, scheme, findings, why);
+    scheme_unref(&scheme);
+    return err;
 }
 
 static err_t ask_if_older(client_t *client, arena_t *arena, bool *ret_is_older, why_t *why) {
@@ -117,7 +119,10 @@ static void find_on_master(arena_t *arena, const topology_t *t, text_t *findings
     if (is_older) find_logins(arena, t, findings);
     if (is_older) err = find_in_objects(client, arena, findings, &why);
     client_destroy(&client);
-    if (err) text_addf(findings, "the cluster's objects cannot be checked: %s\n", why.text);
+    if (err)
+        text_addf(findings,
+                  "the cluster's objects cannot be checked; start Troupe, and try again: %s\n",
+                  why.text);
 }
 
 void changed_defaults_find(arena_t *arena, const topology_t *t, text_t *findings) {

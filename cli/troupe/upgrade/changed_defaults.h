@@ -3,7 +3,7 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
-// In the configuration folder: the user accepts these changes. The packages' preinst knows it, too.
+// In the configuration folder: the user accepts these changes.
 #define CHANGED_DEFAULTS_ACCEPTED "accept-0.5"
 
 // Adds a line for each site, address, login, webhook or start that would fail, and for what cannot

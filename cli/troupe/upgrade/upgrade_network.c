@@ -4,7 +4,9 @@
 #include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/client/load_balancer.h"
+#include "runtime/format/json_writer.h"
 #include "runtime/gateway_api/gateway_api_plan.h"
 
 static const void *find_named(admin_list_t list, const char *name) {
@@ -147,23 +149,60 @@ static const network_policy_t *find_closing(arena_t *arena, const wanted_world_t
     return closing;
 }
 
+// A Service without a selector reaches pods by their addresses.
+static bool is_backend(const wanted_world_t *world, const ingress_upstream_t *backend,
+                       const Core__Pod *pod) {
+    if (streq(pod->metadata->namespace_, backend->service->metadata->namespace_) &&
+        service_selects(backend->service, &pod->base))
+        return true;
+    const wanted_slices_t slices = wanted_world_slices(world, backend->service_key);
+    for (size_t s = 0; !backend->service->spec->n_selector && pod->status && s < slices.len; s++)
+        for (size_t i = 0; i < slices.at[s]->n_endpoints; i++)
+            if (REPEATED_HAS(slices.at[s]->endpoints[i], addresses, or_empty(pod->status->podip)))
+                return true;
+    return false;
+}
+
+// Returns a pod that the Service would select, for a workload that has none now.
+static const Core__Pod *imagine_pod(arena_t *arena, const ingress_upstream_t *backend) {
+    const Core__Service *service = backend->service;
+    const bool has_name = backend->port->targetport && intstr_is_str(backend->port->targetport);
+    const char *json = json_printf(
+        arena,
+        "{'metadata':{'name':'p','namespace':'%s'},'status':{'podIP':'192.0.2.2','hostIP':"
+        "'192.0.2.1'},'spec':{'nodeName':'n','containers':[{'ports':[{'name':'%s',"
+        "'containerPort':%d,'protocol':'TCP'}]}]}}",
+        service->metadata->namespace_, has_name ? or_empty(backend->port->targetport->strval) : "",
+        backend->port->port);
+    Core__Pod *pod = nullptr;
+    if (json_read_msg(arena, pod_kind.type, json, strlen(json), true, (void **)&pod, nullptr))
+        return nullptr;
+    for (size_t i = 0; i < service->spec->n_selector; i++)
+        object_set_label(arena, &pod->base, service->spec->selector[i]->key,
+                         service->spec->selector[i]->value);
+    return pod;
+}
+
 static void check_backend(text_t *out, const wanted_world_t *world,
                           const ingress_upstream_t *backend) {
-    for (size_t i = 0; backend->port && i < world->pods.len; i++) {
-        CLEANUP(arena_done) arena_t scratch = {};
+    CLEANUP(arena_done) arena_t scratch = {};
+    const network_policy_t *policy = nullptr;
+    bool has_pods = false;
+    if (!backend->port) return;
+    for (size_t i = 0; !policy && i < world->pods.len; i++) {
         const Core__Pod *pod = (const Core__Pod *)world->pods.at[i];
-        if (!streq(pod->metadata->namespace_, backend->service->metadata->namespace_) ||
-            !service_selects(backend->service, &pod->base))
-            continue;
-        const network_policy_t *policy =
-            find_closing(&scratch, world, pod, target_port(backend->port, pod));
-        if (policy)
-            return text_addf(out,
-                             "Service %s: NetworkPolicy %s keeps the ingress from port %d, also on "
-                             "the pod's own node; admit the label app.kubernetes.io/name=traefik "
-                             "of kube-system\n",
-                             backend->service_key, policy->metadata->name, backend->port->port);
+        if (!is_backend(world, backend, pod)) continue;
+        has_pods = true;
+        policy = find_closing(&scratch, world, pod, target_port(backend->port, pod));
     }
+    const Core__Pod *later =
+        !has_pods && backend->service->spec->n_selector ? imagine_pod(&scratch, backend) : nullptr;
+    if (later) policy = find_closing(&scratch, world, later, target_port(backend->port, later));
+    if (policy)
+        text_addf(out,
+                  "Service %s: NetworkPolicy %s keeps the ingress from port %d, also on the pod's "
+                  "own node; admit the label app.kubernetes.io/name=traefik of kube-system\n",
+                  backend->service_key, policy->metadata->name, backend->port->port);
 }
 
 static void check_sites(text_t *out, const wanted_world_t *world) {

@@ -5,6 +5,6 @@
 
 // Returns a line for each object, with the step that keeps it working; "" if there is none.
 //
-// `world` is indexed, and needs no slices. The ConfigMap of 0.4.0 names no version of the kinds
+// `world` is indexed. The ConfigMap of 0.4.0 names no version of the kinds
 // from GATEWAY_API_FIRST_FOREIGN on, so the caller finds these by discovery.
 const char *upgrade_network_changes(arena_t *arena, const wanted_world_t *world);

@@ -67,13 +67,20 @@ Test(upgrade_network, a_route_that_loses_to_a_narrower_hostname_is_named)
 
 Test(upgrade_network, a_backend_whose_policy_does_not_admit_the_ingress_is_named)
 {
-    add_built(&world.pods, &pod_kind,
-              "metadata.namespace=d; metadata.name=p; metadata.labels[app]=web; spec.nodeName=n;"
-              "status.podIP=10.244.0.2; status.hostIP=10.0.0.1");
     void *policy =
         add_built(&world.policies, &networkpolicy_kind,
                   "metadata.namespace=d; metadata.name=deny; spec.policyTypes[0]=Ingress");
+    expect_changes(SITE, "Service d/web: NetworkPolicy deny"); // also while it has no pod
+    add_built(&world.pods, &pod_kind,
+              "metadata.namespace=d; metadata.name=p; metadata.labels[app]=web; spec.nodeName=n;"
+              "status.podIP=10.244.0.2; status.hostIP=10.0.0.1");
     expect_changes(WEB, "");
+    expect_changes(SITE, "Service d/web: NetworkPolicy deny");
+    ((Core__Service *)world.services.at[1])->spec->n_selector = 0;
+    expect_changes(SITE, "");
+    add_built(&world.slices, &endpointslice_kind,
+              "metadata.namespace=d; metadata.labels[kubernetes.io/service-name]=web;"
+              "endpoints[0].addresses[0]=10.244.0.2");
     expect_changes(SITE, "Service d/web: NetworkPolicy deny");
     build_into(&arena, policy, "spec.ingress[0].from[0].ipBlock.cidr=10.0.0.0/24");
     expect_changes(SITE, "");
