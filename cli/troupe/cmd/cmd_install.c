@@ -3,10 +3,10 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/commands.h"
 #include "cli/troupe/install/versions.h"
+#include "cli/troupe/operations/upgrade_prepare.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/vars.h"
-#include "cli/troupe/upgrade/upgrade_check.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"
 #include <grp.h>
@@ -76,9 +76,9 @@ err_t cmd_install(int argc, char **argv, why_t *why) {
             "nothing. `troupe uninstall` undoes it.",
             options);
     CLEANUP(arena_done) arena_t arena = {0};
-    topology_vars_t vars = {};
+    store_ops_t ops = {.is_quiet = true};
     err = commands_check_machine(why);
-    if (!err && !admin_vars_complete(&arena, &vars, nullptr))
-        err = upgrade_check_if_older(&arena, &vars, why);
+    if (!err && !admin_vars_complete(&arena, &ops.vars, nullptr))
+        err = upgrade_prepare(&arena, &ops, why);
     return err ? err : install(&arena, why);
 }

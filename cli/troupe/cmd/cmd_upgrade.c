@@ -2,6 +2,7 @@
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/upgrade_cluster.h"
+#include "cli/troupe/operations/upgrade_prepare.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/format/duration.h"
@@ -12,13 +13,13 @@ enum { FILES_MAX = 8 };
 typedef struct {
     store_ops_t ops;
     const char *timeout;
-    bool checks, checks_defaults;
+    bool checks, prepares;
 } upgrade_flags_t;
 
 static const option_t options[] = {
     {"check", 0, OPTION_FLAG, offsetof(upgrade_flags_t, checks), NULL, "restart nothing"},
-    {"check-defaults", 0, OPTION_FLAG, offsetof(upgrade_flags_t, checks_defaults), NULL,
-     "only look for what would fail by this program's new defaults"},
+    {"prepare", 0, OPTION_FLAG, offsetof(upgrade_flags_t, prepares), NULL,
+     "check this machine for this program, and save a backup; apt and install do that"},
     {"timeout", 0, OPTION_STRING, offsetof(upgrade_flags_t, timeout), "DURATION",
      "a machine that is not healthy after this time goes back [3m]"},
     VARS_FOLDER_OPTIONS(upgrade_flags_t, ops.vars),
@@ -52,9 +53,9 @@ err_t cmd_upgrade(int argc, char **argv, why_t *why) {
             "With --check and no file, it says whether this machine may be restarted with this "
             "program.",
             options);
-    if (flags.checks_defaults && (flags.checks || request.paths_len))
-        return why_set(why, ERR_USAGE, "--check-defaults takes no file and no --check");
-    if (!flags.checks && !flags.checks_defaults && !request.paths_len)
+    if (flags.prepares && (flags.checks || request.paths_len))
+        return why_set(why, ERR_USAGE, "--prepare takes no file and no --check");
+    if (!flags.checks && !flags.prepares && !request.paths_len)
         return why_set(why, ERR_USAGE, "name the single file of the new version, or add --check");
     if (request.paths_len && geteuid())
         return why_set(why, ERR_PERMISSION, "root access is missing: type sudo first");
@@ -63,7 +64,7 @@ err_t cmd_upgrade(int argc, char **argv, why_t *why) {
     err = read_timeout(flags.timeout, &request.timeout_s, why);
     if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (err) return err;
-    if (flags.checks_defaults) return upgrade_check_if_older(&arena, &flags.ops.vars, why);
+    if (flags.prepares) return upgrade_prepare(&arena, &flags.ops, why);
     return request.paths_len ? upgrade_cluster(&flags.ops, &request, why)
                              : upgrade_check_machine(&flags.ops, &arena, why);
 }

@@ -6,15 +6,12 @@
 #include "cli/troupe/record/data_record.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/lock.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/topology/topology_machines.h"
-#include "cli/troupe/topology/vars.h"
 #include "cli/troupe/upgrade/changed_defaults.h"
 #include "cli/troupe/view/status_query.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/version.h"
-#include "runtime/linux/program.h"
 #include "runtime/net/https_client.h"
 
 static err_t check_member(const store_ops_t *o, arena_t *arena, why_t *why) {
@@ -133,18 +130,6 @@ err_t upgrade_check_start(arena_t *arena, const topology_vars_t *vars, text_t *w
     text_t findings = {.arena = arena};
     const err_t err = check_start(arena, vars, &topology, warnings, why);
     return err ? err : check_defaults(arena, &topology, &findings, why);
-}
-
-err_t upgrade_check_if_older(arena_t *arena, const topology_vars_t *vars, why_t *why) {
-    text_t warnings = {.arena = arena}, answer = {.arena = arena};
-    pid_t pid;
-    if (lock_holder(vars_pid_file(arena, vars), &pid, nullptr)) return ERR_OK;
-    const char *const ask[] = {arena_printf(arena, "/proc/%d/exe", pid), "version", nullptr};
-    (void)program_run(ask, nullptr, &answer, nullptr);
-    const char *version = strpbrk(text_str(&answer), "0123456789");
-    if (version && strverscmp(version, "0.5") >= 0) return ERR_OK;
-    const err_t err = upgrade_check_start(arena, vars, &warnings, why);
-    return err ? why_wrap(why, err, "nothing was changed") : ERR_OK;
 }
 
 err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) {

@@ -7,7 +7,5 @@
 // warnings to `warnings`.
 err_t upgrade_check_start(arena_t *arena, const topology_vars_t *vars, text_t *warnings,
                           why_t *why) MUST_USE;
-// The same, but only while a release before 0.5 runs on this machine.
-err_t upgrade_check_if_older(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
 // Prints that, and whether the cluster can do without this machine now.
 err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) MUST_USE;

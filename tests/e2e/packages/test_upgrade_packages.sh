@@ -78,6 +78,7 @@ inside systemctl start troupe
 await 60 ctl delete networkpolicy closed
 check "without the cause it goes on" on_machine 'dpkg -i /debs/*.deb'
 check "the new version serves" until_true 60 eval 'server | grep ^0.5'
+check_text "a backup was saved before" ': sound' "$(inside troupe snapshot status /var/lib/troupe/backups/before-0.5.0.backup 2>&1)"
 check "and the site answers" until_true 60 answers
 
 check "it goes back" on_machine 'dpkg -i /debs/old/*.deb'
