@@ -6,7 +6,6 @@
 #include "actors/controllers/network/gateway_api_status.h"
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
-#include "k8s/apiextensions_v1.pb-c.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/conditions.h"
@@ -208,23 +207,13 @@ static const char *find_taken_port(void *arg, const char *node, int port) {
 }
 
 // A kind whose definition exists is not empty just because its objects have not arrived.
-// No controller can read the objects of a definition without a served version.
-static bool is_served(informer_t *definitions, const char *name) {
-    const record_t *cached = informer_get(definitions, "", name);
-    const Apiextensions__CustomResourceDefinition *definition =
-        cached ? (const void *)cached->object : nullptr;
-    for (size_t i = 0; definition && i < definition->spec->n_versions; i++)
-        if (definition->spec->versions[i]->served) return true;
-    return false;
-}
-
 static bool read_lists(controller_t *c, gateway_api_view_t *view) {
     arena_t *arena = controller_arena(c);
     informer_t *definitions = controller_informer_of(c, &customresourcedefinition_kind);
     for (gateway_api_kind_t k = 0; k < GATEWAY_API_KINDS; k++) {
         const char *name =
             arena_printf(arena, "%s.%s", gateway_api_names[k].plural, gateway_api_names[k].group);
-        if (informer_is_synced(definitions) && !is_served(definitions, name)) continue;
+        if (informer_is_synced(definitions) && !informer_get(definitions, "", name)) continue;
         informer_t *cache = find_kind(c, k) ? controller_informer_of(c, find_kind(c, k)) : NULL;
         if (!cache) return false; // on_kinds follows
         if (!informer_is_synced(cache)) {

@@ -267,8 +267,6 @@ soon "and the status names it" '^Accepted=False UnsupportedProtection .*Security
 check_agreement
 ctl delete securitypolicy login > /dev/null
 soon "until it is deleted" ' 200$' fetch http://hop/
-gateway_api_definition gateway.envoyproxy.io SecurityPolicy securitypolicies | sed 's/served: true/served: false/' | apply
-check "nodes do not wait for a definition that is not served" until_true 60 prints_no_line securitypolicies ctl get -n kube-system configmap troupe-gateway-api -o 'jsonpath={.data}'
 soon "the status of a failing rule says so" '^PartiallyInvalid=True UnsupportedValue .*ExtensionRef' conditions httproute/guarded '.parents[0]'
 route pattern "{matches: [{path: {type: RegularExpression, value: '/app/admin.*'}}], $(to 8001), filters: [{type: ExtensionRef}]},
     {matches: [{path: {value: /app}}, {path: {value: /}}], $(to 8001)}"
