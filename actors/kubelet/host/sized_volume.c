@@ -84,8 +84,10 @@ static void take_room_of_trash(const sized_volume_t *v, volume_folders_t *all) {
     if (stat(v->folder, &own) || stat(all->root, &root) || own.st_dev != root.st_dev ||
         measure_room(v, &room_mib, NULL))
         return;
-    if (v->mib > room_mib && v->mib - room_mib < INT64_MAX / MIB)
-        volume_trash_make_room(all, (v->mib - room_mib) * MIB, v->mounts_of);
+    const volume_folder_t *folder = volume_folders_find(all, strrchr(v->folder, '/') + 1, false);
+    if (folder && v->mib > room_mib && v->mib - room_mib < INT64_MAX / MIB)
+        volume_trash_make_room(all, or_empty(folder->record.namespace_), (v->mib - room_mib) * MIB,
+                               v->mounts_of);
 }
 
 // On a file system that cannot allocate in advance, such as ZFS, the file stays sparse.

@@ -255,8 +255,18 @@ bool volume_trash_give_way(volume_folders_t *all, volume_shortage_t shortage, pi
     return folder && give_up(all, folder, mounts_of, "the disk is nearly full");
 }
 
-void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of) {
-    const trash_candidates_t candidates = find_candidates(all, false, 0);
+static trash_candidates_t keep_namespace(trash_candidates_t all, const char *ns) {
+    trash_candidates_t own = {.at = all.at};
+    for (size_t i = 0; i < all.len; i++) {
+        if (!streq(or_empty(all.at[i].folder->record.namespace_), ns)) continue;
+        own.size += all.at[i].size;
+        own.at[own.len++] = all.at[i];
+    }
+    return own;
+}
+
+void volume_trash_make_room(volume_folders_t *all, const char *ns, int64_t bytes, pid_t mounts_of) {
+    const trash_candidates_t candidates = keep_namespace(find_candidates(all, false, 0), ns);
     CLEANUP(free_charp) char *local_copy = find_local_copy(all->root);
     if (candidates.size < bytes || local_copy) return;
     for (trash_candidate_t *c; bytes > 0 && (c = next_to_go(candidates));) {

@@ -29,6 +29,6 @@ bool volume_trash_give_way(volume_folders_t *all, volume_shortage_t shortage, pi
 // Deletes for about this long what was given up, and the local copy of a backup that was killed.
 // Needs no lock. Returns true if time ran out.
 bool volume_trash_delete(const char *root, int64_t budget_ms);
-// Frees `bytes`, always by the oldest data of the namespace that has the most in the trash. Deletes
-// nothing if all would not suffice, or while a backup's local copy takes room.
-void volume_trash_make_room(volume_folders_t *all, int64_t bytes, pid_t mounts_of);
+// Frees `bytes`, by the oldest data of the namespace `ns`. Deletes
+// nothing if all of these would not suffice, or while a backup's local copy takes room.
+void volume_trash_make_room(volume_folders_t *all, const char *ns, int64_t bytes, pid_t mounts_of);

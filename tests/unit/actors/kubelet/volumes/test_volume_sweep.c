@@ -103,7 +103,7 @@ static void set_age(const char *name, int age_ms) {
 }
 
 // ---- the trash ----------------------------------------------------------------------------------
-Test(volume_sweep, the_namespace_with_the_most_trash_makes_room_first)
+Test(volume_sweep, a_new_volume_gets_only_the_room_of_its_own_namespace)
 {
     static const char *const rows[][2] = {{"quiet", "oldest"}, {"loud", "older"}, {"loud", "new"}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) use_and_delete(rows[i][1]);
@@ -116,7 +116,9 @@ Test(volume_sweep, the_namespace_with_the_most_trash_makes_room_first)
                 9000 - i * 1000, rows[i][0]));
     }
     cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
-    volume_trash_make_room(&all, 1 << 20, 0);
+    volume_trash_make_room(&all, "third", 1 << 20, 0);
+    cr_expect(exists(".trash/oldest") && exists(".trash/older") && exists(".trash/new"));
+    volume_trash_make_room(&all, "loud", 1 << 20, 0);
     volume_folders_done(&all);
     cr_expect(exists(".trash/oldest") && !exists(".trash/older") && exists(".trash/new"));
 }
@@ -558,7 +560,7 @@ Test(volume_sweep, the_local_copy_of_a_backup_goes_when_it_is_no_longer_locked)
     cr_assert_eq(flock(lock, LOCK_EX), 0);
     volume_folders_t all;
     cr_assert_eq(volume_folders_init(&all, TEXT("%s/volumes", data), NULL), ERR_OK);
-    volume_trash_make_room(&all, 1, 0);
+    volume_trash_make_room(&all, "shop", 1, 0);
     volume_folders_done(&all);
     (void)sweep(NULL);
     cr_expect(exists(".copies/local-1/0") && exists(".trash/a/a"));
