@@ -114,6 +114,15 @@ static err_t mount_images(side_work_t *work) {
     return ERR_OK;
 }
 
+static err_t check_not_lost(side_work_t *work, const Node__HostStep *step) {
+    if (step->kind == NODE__HOST_STEP__KIND__REQUIRE)
+        return lost_paths_check(work->data_dir, step->path, step->host_path_type, &work->why);
+    if (step->kind != NODE__HOST_STEP__KIND__SUBPATH || is_empty(step->host_path_type))
+        return ERR_OK;
+    CLEANUP(free_charp) char *path = str_printf("%s/%s", step->path, step->below);
+    return lost_paths_check(work->data_dir, path, step->host_path_type, &work->why);
+}
+
 err_t user_paths_prepare(side_work_t *work) {
     const Node__HostPrepare *request = work->request;
     err_t err = mount_images(work);
@@ -124,8 +133,7 @@ err_t user_paths_prepare(side_work_t *work) {
         if (step->volume && !step->volume->is_replicated)
             err = volume_sweep_prepare(step->path, step->volume, &work->why);
         if (!err) err = guard_disk(work, step);
-        if (!err && step->kind == NODE__HOST_STEP__KIND__REQUIRE)
-            err = lost_paths_check(work->data_dir, step->path, step->host_path_type, &work->why);
+        if (!err) err = check_not_lost(work, step);
         if (!err) err = host_prepare(&one, work->mounts_of, &work->why);
         // Once the volume counts as used, a folder that a power cut has lost is not made again.
         if (!err && step->kind == NODE__HOST_STEP__KIND__VOLUME && !step->must_exist)

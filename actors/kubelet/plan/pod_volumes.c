@@ -747,6 +747,9 @@ static void add_subpath(steps_t *s, const Core__VolumeMount *mount, env_t *env,
         if (!base) continue; // said when the container is made
         Node__HostStep *step = add(s, NODE__HOST_STEP__KIND__SUBPATH, base);
         step->below = sub;
+        // An expression gives each pod a new folder, so its absence says nothing.
+        if (src && src->hostpath && is_empty(mount->subpathexpr))
+            step->host_path_type = "DirectoryOrCreate";
         step->mount_at = mount_at;
     }
 }

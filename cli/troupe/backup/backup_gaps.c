@@ -11,6 +11,7 @@ typedef struct {
     arena_t *arena;
     map_t imported;   // whole names
     map_t namespaces; // name -> Core__Namespace
+    map_t paths;      // "NAMESPACE PATH" of host paths
     map_t found;      // "OWNER WHAT"
     VEC(backup_gap_t) gaps;
 } gap_finder_t;
@@ -49,9 +50,15 @@ static void add_host_paths(gap_finder_t *f, const Core__Pod *pod, const Core__Co
     for (size_t i = 0; i < c->n_volumemounts; i++) {
         const Core__VolumeMount *mount = c->volumemounts[i];
         const Core__HostPathVolumeSource *host = host_path_of(pod, or_empty(mount->name));
-        if (host && !mount->readonly && host_data_may_be_at(or_empty(host->path), host->type))
+        if (!host || mount->readonly || !host_data_may_be_at(or_empty(host->path), host->type))
+            continue;
+        const char *key = arena_printf(f->arena, "%s %s", pod->metadata->namespace_, host->path);
+        const bool is_known = map_put(&f->paths, key, f);
+        if (!is_empty(pod->spec->nodename))
             add_unless_listed(f, pod, host->path,
                               arena_printf(f->arena, "%s on %s", host->path, pod->spec->nodename));
+        else if (!is_known)
+            add_unless_listed(f, pod, host->path, host->path);
     }
 }
 
@@ -119,7 +126,6 @@ backup_gaps_t backup_gaps_find(arena_t *arena, const backup_gaps_view_t *view) {
     add_claims(&f, view);
     for (size_t i = 0; i < view->pods.len; i++) {
         const Core__Pod *pod = (const void *)view->pods.at[i];
-        if (is_empty(pod->spec->nodename)) continue;
         add_containers(&f, pod, pod->spec->initcontainers, pod->spec->n_initcontainers);
         add_containers(&f, pod, pod->spec->containers, pod->spec->n_containers);
     }
@@ -128,6 +134,7 @@ backup_gaps_t backup_gaps_find(arena_t *arena, const backup_gaps_view_t *view) {
     vec_done(&f.gaps);
     map_done(&f.imported);
     map_done(&f.namespaces);
+    map_done(&f.paths);
     map_done(&f.found);
     return all;
 }

@@ -15,7 +15,8 @@ typedef struct {
 } backup_gaps_list_t;
 
 typedef struct {
-    backup_gaps_list_t pods, nodes, namespaces, claims, volumes;
+    backup_gaps_list_t pods; // and behind them those of workloads (workload_pods.h)
+    backup_gaps_list_t nodes, namespaces, claims, volumes;
 } backup_gaps_view_t;
 
 typedef struct {

@@ -2,6 +2,7 @@
 #include "cli/troupe/backup/backup_secrets.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/helpers/troupe/object_keys.h"
+#include "runtime/api/helpers/workload_pods.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/vec.h"
 #include "store/snapshot.h"
@@ -24,6 +25,8 @@ static bool is_volume_of(arena_t *page, bytes_t value, const char *ns) {
 static bool is_wanted(arena_t *page, const char *ns, const kind_t *kind, const char *key,
                       const char *path) {
     if (kind == &persistentvolume_kind) return true;
+    for (const kind_t *const *workload = workload_pod_kinds; !ns && *workload; workload++)
+        if (kind == *workload) return true;
     if (!ns)
         return kind == &persistentvolumeclaim_kind || kind == &pod_kind || kind == &node_kind ||
                kind == &namespace_kind;
@@ -94,6 +97,21 @@ static err_t decode_all(arena_t *arena, const Steps__PartContent *all, const kin
     return ERR_OK;
 }
 
+static err_t decode_pods(arena_t *arena, const Steps__PartContent *all, backup_gaps_list_t *ret,
+                         why_t *why) {
+    err_t err = decode_all(arena, all, &pod_kind, ret, why);
+    ProtobufCMessage **pods = (ProtobufCMessage **)ret->at; // it has room for all objects
+    for (const kind_t *const *kind = workload_pod_kinds; !err && *kind; kind++) {
+        backup_gaps_list_t workloads;
+        err = decode_all(arena, all, *kind, &workloads, why);
+        for (size_t i = 0; !err && i < workloads.len; i++) {
+            Core__Pod *pod = workload_pod(arena, *kind, workloads.at[i]);
+            if (pod) pods[ret->len++] = &pod->base;
+        }
+    }
+    return err;
+}
+
 err_t backup_objects_read_volumes(arena_t *arena, const char *path, covered_volumes_t *ret,
                                   backup_gaps_t *ret_gaps, why_t *why) {
     snapshot_content_t file;
@@ -103,7 +121,7 @@ err_t backup_objects_read_volumes(arena_t *arena, const char *path, covered_volu
     if (!err) err = backup_objects_read(arena, path, &file, NULL, &all, why);
     if (!err) err = decode_all(arena, all, &persistentvolume_kind, &view.volumes, why);
     if (!err) err = decode_all(arena, all, &persistentvolumeclaim_kind, &view.claims, why);
-    if (!err) err = decode_all(arena, all, &pod_kind, &view.pods, why);
+    if (!err) err = decode_pods(arena, all, &view.pods, why);
     if (!err) err = decode_all(arena, all, &node_kind, &view.nodes, why);
     if (!err) err = decode_all(arena, all, &namespace_kind, &view.namespaces, why);
     if (err) return err;

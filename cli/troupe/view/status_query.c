@@ -1,5 +1,6 @@
 #include "cli/troupe/view/status_query.h"
 #include "cli/troupe/admin/admin_api.h"
+#include "cli/troupe/admin/admin_pods.h"
 #include "cli/troupe/admin/timeouts_ops.h"
 #include "cli/troupe/backup/backup_gaps.h"
 #include "cli/troupe/backup/other_masters.h"
@@ -166,7 +167,9 @@ static void ask_about_gaps(client_t *client, arena_t *arena, cluster_status_t *s
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
         admin_list_t all;
         why_t why;
-        const err_t err = admin_list(client, arena, kinds[i], NULL, "", &all, &why);
+        err_t err = admin_list(client, arena, kinds[i], NULL, "", &all, &why);
+        if (!err && kinds[i] == &pod_kind)
+            err = admin_pods_add_workloads(client, arena, &all, &why);
         if (!was_read(status, kinds[i]->plural, err, &why)) return;
         *lists[i] = (backup_gaps_list_t){.at = all.at, .len = all.len};
     }

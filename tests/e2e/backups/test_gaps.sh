@@ -19,6 +19,9 @@ check "a node lists its imported images" until_true 30 has_images
 t m1 backup --set-up "$WORK/nas" > /dev/null
 check_text "the backup names what it lacks" "but WITHOUT $PHOTOS on w1 of default, the imported image busybox" "$(t m1 backup)"
 check_text "so does the list" "incomplete +default: $PHOTOS on w1; default: the imported image busybox" "$(t m1 backup --list)"
+ctl scale deployment site --replicas=0 > /dev/null; await 60 prints_nothing ctl get pods -o name
+check_text "it also does so while the workload has no pod" "but WITHOUT $PHOTOS of default" "$(t m1 backup)"
+ctl scale deployment site --replicas=1 > /dev/null; await 60 in_pod true
 check_text "but not that of another namespace" ' good' "$(t m1 backup --list kube-system)"
 advice() { t m1 status | sed -n 's/.*No backup has.*: troupectl //p' | head -n 1 | grep .; }
 for gap in path image; do check "status says how the $gap opts out" eval "ctl $(advice)"; done
@@ -36,3 +39,7 @@ check "the pod waits for its folder" until_true 90 waits
 check "which is not made" test ! -e "$PHOTOS"
 mv "$WORK/saved" "$PHOTOS"
 check "with the data it starts" until_true 150 in_pod test -e /d/cat.jpg
+apply_text "{apiVersion: v1, kind: Pod, metadata: {name: below}, spec: {nodeName: w1, volumes: [{name: d, hostPath: {path: $PHOTOS}}],
+    containers: [{name: c, image: busybox, command: [sleep, '3600'], volumeMounts: [{name: d, mountPath: /d, subPath: wiki}]}]}}" > /dev/null
+check "a pod also waits for a missing sub-path" until_true 90 eval "ctl get events | grep 'hostPath $PHOTOS/wiki is missing'"
+ctl delete pod below --force > /dev/null 2>&1

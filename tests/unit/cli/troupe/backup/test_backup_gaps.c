@@ -31,6 +31,8 @@ Test(backup_gaps, a_pod_has_a_gap_where_it_writes_to_the_host_or_runs_an_importe
 {
     static const char *const rows[][3] = {
         {HOST_PATH "/srv/a", "", "shop: /srv/a on w1; namespace shop --overwrite "},
+        {"metadata.namespace=shop;" MOUNT "spec.volumes[0].volumeSource.hostPath.path=/srv/a", "",
+         "shop: /srv/a; namespace shop"},
         {HOST_PATH "/running", "", "/running on w1"},
         {HOST_PATH "/srv/a", WITHOUT "/srv/ab", "=/srv/ab,/srv/a"},
         {HOST_PATH "/srv/$(id)", "", "'" BACKUP_GAPS_KEY "=/srv/$(id)'"},
