@@ -11,21 +11,11 @@
 #include "runtime/linux/program.h"
 
 // The file of the running program may have been replaced, but the kernel still has it.
-static bool runs_other_release(arena_t *arena, const topology_vars_t *vars) {
+static bool runs_this_release(arena_t *arena, pid_t pid) {
     text_t answer = {.arena = arena};
-    pid_t pid;
-    if (lock_holder(vars_pid_file(arena, vars), &pid, nullptr)) return false;
     const char *const ask[] = {arena_printf(arena, "/proc/%d/exe", pid), "version", nullptr};
     (void)program_run(ask, nullptr, &answer, nullptr);
-    return !has_prefix(text_str(&answer), "troupe " TROUPE_VERSION "\n");
-}
-
-static bool is_master(arena_t *arena, const topology_vars_t *vars) {
-    last_start_t last;
-    topology_t topology;
-    return !last_start_load(arena, vars->data, &last, nullptr) && last.topology &&
-           !topology_load(arena, last.topology, vars, &topology, nullptr) &&
-           role_is_in(&topology, "apiserver");
+    return has_prefix(text_str(&answer), "troupe " TROUPE_VERSION "\n");
 }
 
 static err_t save_objects(arena_t *arena, const store_ops_t *ops, why_t *why) {
@@ -38,10 +28,25 @@ static err_t save_objects(arena_t *arena, const store_ops_t *ops, why_t *why) {
     return ERR_OK;
 }
 
-err_t upgrade_prepare(arena_t *arena, const store_ops_t *ops, why_t *why) {
+static err_t prepare_machine(arena_t *arena, const store_ops_t *ops, const char *topology_file,
+                             bool is_running, why_t *why) {
     text_t warnings = {.arena = arena};
-    if (!runs_other_release(arena, &ops->vars)) return ERR_OK;
+    topology_t topology;
     err_t err = upgrade_check_start(arena, &ops->vars, &warnings, why);
-    if (!err && is_master(arena, &ops->vars)) err = save_objects(arena, ops, why);
+    if (!err) err = topology_load(arena, topology_file, &ops->vars, &topology, why);
+    if (err) return err;
+    if (!role_is_in(&topology, "store")) return upgrade_check_worker(&topology, arena, why);
+    return is_running && role_is_in(&topology, "apiserver") ? save_objects(arena, ops, why)
+                                                            : ERR_OK;
+}
+
+err_t upgrade_prepare(arena_t *arena, const store_ops_t *ops, why_t *why) {
+    const char *mark = arena_printf(arena, "%s/" LAST_START_DEFAULTS_FILE, ops->vars.data);
+    last_start_t last;
+    pid_t pid;
+    if (last_start_load(arena, ops->vars.data, &last, nullptr) || !last.topology) return ERR_OK;
+    const bool is_running = !lock_holder(vars_pid_file(arena, &ops->vars), &pid, nullptr);
+    if (is_running ? runs_this_release(arena, pid) : !fs_is_missing(mark)) return ERR_OK;
+    const err_t err = prepare_machine(arena, ops, last.topology, is_running, why);
     return err ? why_wrap(why, err, "nothing was changed") : ERR_OK;
 }

@@ -37,6 +37,7 @@ static const char *const own_names[] = {
     "containerd",
     "containerd.*",
     "devices.state",
+    "defaults-0.5",
     "dns-address",
     "flags.yaml",
     "former-master",

@@ -158,6 +158,8 @@ static err_t await_clock(const cluster_options_t *o, arena_t *arena, why_t *why)
 static void record_start(const topology_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     data_record_write(t);
+    const char *defaults = arena_printf(&arena, "%s/" LAST_START_DEFAULTS_FILE, t->vars.data);
+    if (fs_is_missing(defaults)) (void)!fs_write(defaults, "", 0, nullptr);
     const topology_vars_t usual = {0};
     if (is_in_unit() || streq(t->vars.config, vars_config(&arena, &usual)) ||
         streq(t->vars.data, vars_data(&arena, &usual)))

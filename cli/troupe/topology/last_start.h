@@ -14,6 +14,9 @@
 #pragma once
 #include "cli/troupe/topology/topology.h"
 
+// An empty file in the data folder: this machine has run with the defaults of release 0.5.
+#define LAST_START_DEFAULTS_FILE "defaults-0.5"
+
 typedef struct {
     const char *topology; // an absolute path or "@name"; NULL: nothing was started here yet
     topology_vars_t vars;

@@ -4,6 +4,7 @@
 #include "actors/gateway/gateway_actor.h"
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "cli/client/client_scheme.h"
+#include "cli/troupe/admin/admin_pods.h"
 #include "cli/troupe/compare/wanted_world_read.h"
 #include "cli/troupe/topology/role.h"
 #include "cli/troupe/upgrade/upgrade_network.h"
@@ -66,25 +67,16 @@ static err_t read_access_policies(client_t *client, arena_t *arena, const scheme
     return err;
 }
 
-static err_t find_refused_pods(client_t *client, arena_t *arena, admin_list_t namespaces,
-                               text_t *findings, why_t *why) {
-    const kind_t *const kinds[] = {&deployment_kind, &statefulset_kind, &daemonset_kind,
-                                   &cronjob_kind, &pod_kind};
-    for (size_t n = 0; n < namespaces.len; n++) {
-        const ProtobufCMessage *ns = namespaces.at[n];
-        const char *name = object_meta_read(ns)->name;
+static void find_refused_pods(arena_t *arena, const wanted_world_t *world, text_t *findings) {
+    for (size_t n = 0; n < world->namespaces.len; n++) {
+        const ProtobufCMessage *ns = world->namespaces.at[n];
+        const char *name = object_meta_read(ns)->name, *refusal = nullptr;
         if (!object_label(ns, "pod-security.kubernetes.io/enforce-version")) continue;
-        const char *refusal = nullptr;
-        for (size_t k = 0; !refusal && k < LENGTH_OF(kinds); k++) {
-            admin_list_t all;
-            const err_t err = admin_list(client, arena, kinds[k], name, "", &all, why);
-            if (err) return err;
-            for (size_t i = 0; !refusal && i < all.len; i++)
-                refusal = podsecurity_find_too_new(arena, ns, all.at[i]);
-        }
+        for (size_t i = 0; !refusal && i < world->pods.len; i++)
+            if (streq(object_meta_read(world->pods.at[i])->namespace_, name))
+                refusal = podsecurity_find_too_new(arena, ns, world->pods.at[i]);
         if (refusal) text_addf(findings, "namespace %s: new pods are refused: %s\n", name, refusal);
     }
-    return ERR_OK;
 }
 
 static err_t find_in_objects(client_t *client, arena_t *arena, text_t *findings, why_t *why) {
@@ -93,8 +85,9 @@ static err_t find_in_objects(client_t *client, arena_t *arena, text_t *findings,
     err_t err = client_scheme(client, arena, &scheme, why);
     if (!err) err = read_access_policies(client, arena, scheme, &world, why);
     if (!err) err = wanted_world_read(client, arena, &world, why);
+    if (!err) err = admin_pods_add_workloads(client, arena, &world.pods, why);
     if (!err) text_add(findings, upgrade_network_changes(arena, &world));
-    if (!err) err = find_refused_pods(client, arena, world.namespaces, findings, why);
+    if (!err) find_refused_pods(arena, &world, findings);
     if (!err) err = upgrade_servers_check(client, &world, scheme, findings, why);
     scheme_unref(&scheme);
     return err;

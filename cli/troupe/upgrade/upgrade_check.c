@@ -51,7 +51,7 @@ static const char *ask_version(arena_t *arena, const char *address) {
     return version;
 }
 
-static err_t check_worker(const topology_t *t, arena_t *arena, why_t *why) {
+err_t upgrade_check_worker(const topology_t *t, arena_t *arena, why_t *why) {
     known_machine_t *files = NULL;
     size_t len = 0;
     bool knows_all = t->machines && !machine_files_read(arena, t->machines, &files, &len, NULL);
@@ -146,5 +146,5 @@ err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) {
         printf("All that would fail:\n%s", findings.at);
     if (err) return err;
     return role_is_in(&topology, "store") ? check_member(o, arena, why)
-                                          : check_worker(&topology, arena, why);
+                                          : upgrade_check_worker(&topology, arena, why);
 }

@@ -4,9 +4,9 @@
 #include "runtime/api/helpers/network_policy.h"
 #include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/api/message/fill.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/client/load_balancer.h"
-#include "runtime/format/json_writer.h"
 #include "runtime/gateway_api/gateway_api_plan.h"
 
 static const void *find_named(admin_list_t list, const char *name) {
@@ -163,41 +163,30 @@ static bool is_backend(const wanted_world_t *world, const ingress_upstream_t *ba
     return false;
 }
 
-// Returns a pod that the Service would select, for a workload that has none now.
-static const Core__Pod *imagine_pod(arena_t *arena, const ingress_upstream_t *backend) {
-    const Core__Service *service = backend->service;
-    const bool has_name = backend->port->targetport && intstr_is_str(backend->port->targetport);
-    const char *json = json_printf(
-        arena,
-        "{'metadata':{'name':'p','namespace':'%s'},'status':{'podIP':'192.0.2.2','hostIP':"
-        "'192.0.2.1'},'spec':{'nodeName':'n','containers':[{'ports':[{'name':'%s',"
-        "'containerPort':%d,'protocol':'TCP'}]}]}}",
-        service->metadata->namespace_, has_name ? or_empty(backend->port->targetport->strval) : "",
-        backend->port->port);
-    Core__Pod *pod = nullptr;
-    if (json_read_msg(arena, pod_kind.type, json, strlen(json), true, (void **)&pod, nullptr))
-        return nullptr;
-    for (size_t i = 0; i < service->spec->n_selector; i++)
-        object_set_label(arena, &pod->base, service->spec->selector[i]->key,
-                         service->spec->selector[i]->value);
-    return pod;
+// A pod of a template, or one that waits, gets addresses that no policy names.
+static const Core__Pod *with_addresses(arena_t *arena, const Core__Pod *pod) {
+    if (pod->status && !is_empty(pod->status->podip)) return pod;
+    Core__Pod *placed = arena_dup(arena, pod, sizeof *pod);
+    placed->status = msg_new(arena, &core__pod_status__descriptor);
+    placed->status->podip = "192.0.2.2";
+    placed->status->hostip = "192.0.2.1";
+    return placed;
 }
 
 static void check_backend(text_t *out, const wanted_world_t *world,
                           const ingress_upstream_t *backend) {
     CLEANUP(arena_done) arena_t scratch = {};
     const network_policy_t *policy = nullptr;
-    bool has_pods = false;
-    if (!backend->port) return;
-    for (size_t i = 0; !policy && i < world->pods.len; i++) {
+    bool has_addresses = false;
+    for (size_t i = 0; backend->port && !policy && i < world->pods.len; i++) {
         const Core__Pod *pod = (const Core__Pod *)world->pods.at[i];
         if (!is_backend(world, backend, pod)) continue;
-        has_pods = true;
-        policy = find_closing(&scratch, world, pod, target_port(backend->port, pod));
+        const Core__Pod *placed = with_addresses(&scratch, pod);
+        // A rule may admit the addresses of nodes, which only a running pod shows.
+        if (placed != pod && has_addresses) continue;
+        has_addresses |= placed == pod;
+        policy = find_closing(&scratch, world, placed, target_port(backend->port, placed));
     }
-    const Core__Pod *later =
-        !has_pods && backend->service->spec->n_selector ? imagine_pod(&scratch, backend) : nullptr;
-    if (later) policy = find_closing(&scratch, world, later, target_port(backend->port, later));
     if (policy)
         text_addf(out,
                   "Service %s: NetworkPolicy %s keeps the ingress from port %d, also on the pod's "

@@ -5,6 +5,7 @@
 
 // Returns a line for each object, with the step that keeps it working; "" if there is none.
 //
-// `world` is indexed. The ConfigMap of 0.4.0 names no version of the kinds
-// from GATEWAY_API_FIRST_FOREIGN on, so the caller finds these by discovery.
+// `world` is indexed, and has the pods of workloads (workload_pods.h) behind the real ones. The
+// ConfigMap of 0.4.0 names no version of the kinds from GATEWAY_API_FIRST_FOREIGN on, so the caller
+// finds these by discovery.
 const char *upgrade_network_changes(arena_t *arena, const wanted_world_t *world);

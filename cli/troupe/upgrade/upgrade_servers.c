@@ -20,7 +20,6 @@ typedef struct {
     const char *path;
     const char *review; // for an admission webhook; nullptr: the server gets a GET
     bool is_beta, may_patch;
-    bool may_be_down; // its failurePolicy is Ignore
 } upgrade_server_t;
 
 // ---- one call -----------------------------------------------------------------------------------
@@ -37,8 +36,9 @@ static const char *find_flaw(arena_t *arena, const upgrade_server_t *server,
                             reply->code);
     if (webhook_review_read(arena, body, &question, &answer, &why))
         return arena_strdup(arena, why.text);
-    return answer.patch.len && !server->may_patch ? "it validates, but answers with a patch"
-                                                  : nullptr;
+    return answer.patch.len && !server->may_patch && !server->is_beta
+               ? "it validates, but answers with a patch"
+               : nullptr;
 }
 
 static void call(upgrade_server_t server, text_t *findings) {
@@ -47,8 +47,7 @@ static void call(upgrade_server_t server, text_t *findings) {
     server.https.timeout_ms = CALL_MS;
     const err_t err = https_call(&server.https, server.path, server.review, &answer, &why);
     const char *flaw = err ? why.text : find_flaw(findings->arena, &server, &answer);
-    if (err == ERR_UNAVAILABLE)
-        flaw = server.may_be_down ? nullptr : "it does not answer, so it cannot be checked";
+    if (err == ERR_UNAVAILABLE) flaw = "it does not answer, so it cannot be checked";
     if (flaw) text_addf(findings, "%s: %s\n", server.what, flaw);
     https_answer_done(&answer);
 }
@@ -93,8 +92,7 @@ static const char *find_endpoint(arena_t *arena, const wanted_world_t *world,
     return nullptr;
 }
 
-// `config` has a `caBundle`, and a `url` or a `service`. No release can call a Service without
-// endpoints, so that is no finding.
+// `config` has a `caBundle`, and a `url` or a `service`.
 static void call_configured(const wanted_world_t *world, upgrade_server_t server,
                             const node_t *config, text_t *findings) {
     arena_t *arena = findings->arena;
@@ -113,7 +111,11 @@ static void call_configured(const wanted_world_t *world, upgrade_server_t server
     server.https.address = find_endpoint(arena, world, service, port);
     server.https.server_name = arena_printf(arena, "%s.%s.svc", name, ns);
     server.path = is_empty(node_get_str(reference, "path")) ? "/" : node_get_str(reference, "path");
-    if (server.https.address) call(server, findings);
+    if (server.https.address)
+        call(server, findings);
+    else
+        text_addf(findings, "%s: its Service has no endpoint, so it cannot be checked\n",
+                  server.what);
 }
 
 // ---- what a webhook is asked --------------------------------------------------------------------
@@ -174,7 +176,6 @@ static void check_object(const wanted_world_t *world, const scheme_t *scheme, co
         call_configured(world, server, spec, findings);
     for (const node_t *n = webhooks ? webhooks->first : nullptr; n; n = n->next) {
         server.is_beta = wants_beta(n);
-        server.may_be_down = streq(or_empty(node_get_str(n, "failurePolicy")), "Ignore");
         server.review = print_review(arena, find_reviewed_kind(scheme, n), server.is_beta);
         call_configured(world, server, node_get(n, "clientConfig"), findings);
     }

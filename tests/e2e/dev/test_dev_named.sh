@@ -78,7 +78,7 @@ ip netns exec "$LAB-h1" python3 "$here/tests/e2e/image_server.py" 127.0.0.1 5001
 for port in 5002 5003; do ip netns exec "$LAB-h1" python3 -m http.server -b 127.0.0.1 -d other $port > /dev/null 2>&1 & JOBS+=($!); done
 cluster=shop
 user cp "$WORK"/bin/troupe{,ctl} .
-check "a cluster with containers starts" user env PATH="$PWD:/usr/bin:/bin" troupe dev --containers --nodes=2 --name shop --mount src/ --mount src/absolute --local-port 5001 --local-port 5002 --local-port 5004
+check "a cluster with containers starts" user env PATH="$PWD:$WORK/bin:/usr/bin:/bin" troupe dev --containers --nodes=2 --name shop --mount src/ --mount src/absolute --local-port 5001 --local-port 5002 --local-port 5004
 check "a mounted link leads to its folder on a node" shows linked at troupe dev shell node-1 -- cat "$PWD/src/absolute/file"
 check_text "a node has troupe of the home folder, but no other file of it" '^src troupe troupectl$' "$(at troupe dev shell node-1 -- ls "$PWD" | grep -vx linked | xargs)"
 check_empty "all its machines have their label" ctl get nodes -l '!troupe.io/dev-machine' -o name

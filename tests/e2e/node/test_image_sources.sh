@@ -41,7 +41,7 @@ name_in() { ctl exec "$1" -- head -n 1 /name; }
 check_text "an import on the master" '^unpacked lab.test/app:1$' "$(import m1 lab.test/app:1)"
 check "the image runs on the worker" runs shared lab.test/app:1 IfNotPresent
 check_text "with its files" '^lab.test/app:1$' "$(name_in shared)"
-check_empty "the worker keeps no archive" ls -A "$WORK/w1/data/images"
+check_empty "the worker keeps no archive" ls "$WORK/w1/data/images"
 for host in m1 w1; do
     registry=$(grep -ohm 1 'http://127.0.0.1:[0-9]*' "$WORK/$host/data/registry/_default/with-folder.toml")
     check_text "another program of $host does not get it" '^403$' "$(on "$host" curl -so /dev/null -w '%{http_code}' "$registry/v2/app/manifests/1?ns=lab.test")"

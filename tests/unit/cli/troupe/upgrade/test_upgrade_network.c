@@ -70,10 +70,11 @@ Test(upgrade_network, a_backend_whose_policy_does_not_admit_the_ingress_is_named
     void *policy =
         add_built(&world.policies, &networkpolicy_kind,
                   "metadata.namespace=d; metadata.name=deny; spec.policyTypes[0]=Ingress");
-    expect_changes(SITE, "Service d/web: NetworkPolicy deny"); // also while it has no pod
-    add_built(&world.pods, &pod_kind,
-              "metadata.namespace=d; metadata.name=p; metadata.labels[app]=web; spec.nodeName=n;"
-              "status.podIP=10.244.0.2; status.hostIP=10.0.0.1");
+    void *pod = add_built(&world.pods, &pod_kind,
+                          "metadata.namespace=d; metadata.name=p; metadata.labels[app]=web;"
+                          "spec.containers[0].name=c");
+    expect_changes(SITE, "Service d/web: NetworkPolicy deny"); // it is only a template
+    build_into(&arena, pod, "spec.nodeName=n; status.podIP=10.244.0.2; status.hostIP=10.0.0.1");
     expect_changes(WEB, "");
     expect_changes(SITE, "Service d/web: NetworkPolicy deny");
     ((Core__Service *)world.services.at[1])->spec->n_selector = 0;
