@@ -46,7 +46,8 @@ static const char *instead_of_k3s(arena_t *arena, const char *key) {
 
 static void note_unknown_keys(text_t *out, const char *file, const node_t *map) {
     for (const node_t *n = map->first; n; n = n->next) {
-        if (setting_find(n->key)) continue;
+        if (setting_find(n->key) || (streq(n->key, "kind") && streq(or_empty(n->text), "Config")))
+            continue;
         const node_t key = {.line = n->key_line, .key = n->key};
         const config_place_t at = {file, &key};
         const char *instead = instead_of_k3s(out->arena, n->key), *near = setting_nearest(n->key);
