@@ -46,12 +46,11 @@ static const kind_t *version_for_both(const deciding_t *d, const bound_policy_t 
     return k && version_for(d, bound->resources) ? k : NULL;
 }
 
-// A backup, or the rotation of a stolen key, must work while the pod of a webhook is down.
+// The rotation of a stolen key must work while the pod of a webhook is down.
 static bool is_lease_of_command(const deciding_t *d) {
     return d->r->stored == &lease_kind && identity_is_role(&d->r->who, "cli") &&
            streq(or_empty(d->r->ns), COMMAND_LEASE_NAMESPACE) &&
-           (streq(or_empty(d->r->name), BACKUP_LEASE_NAME) ||
-            has_prefix(or_empty(d->r->name), ROTATION_LEASE_PREFIX));
+           has_prefix(or_empty(d->r->name), ROTATION_LEASE_PREFIX);
 }
 
 // A move may have stopped the pod of a webhook, and must be able to end.

@@ -25,8 +25,7 @@ typedef struct {
 // Returns true for changes of policies and bindings: else a policy could prevent its own removal.
 // So it does for the first objects, which the server needs before it accepts that removal.
 // And it does for the Service of DNS: the pod of a webhook waits for that one.
-// So it does when a master of release 0.3 writes the Lease of backups, and when the controller
-// writes an operation.
+// So it does when a rotation writes its Lease, and when the controller writes an operation.
 bool policy_is_exempt(const deciding_t *d);
 
 typedef struct {

@@ -31,7 +31,6 @@ enum {
 #define UPLOAD_STEP "upload the file"
 #define HOOK_STEP   "run the hook"
 #define COPY_STEP   "copy the volumes"
-#define BRIDGE_STEP "copy the volumes of an older node"
 #define FINISH_STEP "finish the copy"
 #define ASK_STEP    "ask for the backup repository on "
 #define STOP_STEP   "stop the copy"
@@ -90,14 +89,7 @@ static bool write_file(operation_plan_t *p) {
         return false;
     const Operations__OperationStep *step =
         try_on_master(p, WRITE_STEP, STEPS__STEP__ACTION__WRITE_BACKUP);
-    if (step_has_failed_with(step, ERR_UNHANDLED))
-        return plan_fail(p, "node %s runs an older release; name another master", p->status->node);
     return step && (step_has_succeeded(step) || plan_fail(p, "%s", step->message));
-}
-
-static bool waits_for_old_master(operation_plan_t *p) {
-    if (p->view->old_master) plan_wait(p, PLAN_TEXT(p, "the backup of %s", p->view->old_master));
-    return p->view->old_master;
 }
 
 static bool needs_no_room(const operation_plan_t *p) {
@@ -106,7 +98,6 @@ static bool needs_no_room(const operation_plan_t *p) {
 
 // After a failure the backup goes on, and its Recording reports what is wrong.
 static bool make_room(operation_plan_t *p) {
-    if (!plan_find(p, ROOM_STEP) && waits_for_old_master(p)) return false;
     return try_on_master(p, ROOM_STEP, STEPS__STEP__ACTION__MAKE_ROOM);
 }
 
@@ -114,7 +105,6 @@ static bool send_file(operation_plan_t *p) {
     const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
     const Operations__OperationStep *upload = NULL, *hook = NULL;
     if (!is_empty(file->repository)) {
-        if (!plan_find(p, UPLOAD_STEP) && waits_for_old_master(p)) return false;
         upload = try_on_master(p, UPLOAD_STEP, STEPS__STEP__ACTION__UPLOAD_BACKUP);
         if (!upload) return false;
     }
@@ -210,7 +200,6 @@ static const Operations__OperationStep *try_with_access(operation_plan_t *p, con
     grant->backup->keeps_all = master != NULL;
     grant->operation = ""; // so that no node keeps its result
     add_running_volumes(p, grant);
-    if (*step->old_node) step->node = grant->node;
     return plan_try(p, name,
                     (step_request_t){.step = step, .grant = grant, .limit_ms = share_ms(p)});
 }
@@ -221,10 +210,7 @@ static const Operations__OperationStep *copy_group(operation_plan_t *p, const ch
     add_running_volumes(p, request);
     backup_hooks_add_unfrozen(p, request);
     request->leaves_drafts = request->n_unfrozen_pods || !backup_hooks_have_held(p);
-    const Operations__OperationStep *step = try_with_access(p, COPY_STEP, request);
-    if (!step_has_failed_with(step, ERR_UNHANDLED)) return step;
-    request->old_node = node;
-    return try_with_access(p, BRIDGE_STEP, request);
+    return try_with_access(p, COPY_STEP, request);
 }
 
 // Returns the last step of the copy, once it has ended.
@@ -302,7 +288,6 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
         plan_drop(p, annotated);
     }
     plan_drop(p, plan_find(p, COPY_STEP));
-    plan_drop(p, plan_find(p, BRIDGE_STEP));
     plan_drop(p, plan_find(p, FINISH_STEP));
     plan_drop(p, plan_find(p, STOP_STEP));
     (void)backup_hooks_drop_done(p);
@@ -373,7 +358,6 @@ static bool copy_volumes(operation_plan_t *p) {
         if (!group.len) break;
         if (may_return(p, group.node))
             return plan_wait(p, PLAN_TEXT(p, "node %s", group.node->metadata->name));
-        if (waits_for_old_master(p)) return false;
         begin_group(p, group);
     }
     note_failed_volumes(p);
@@ -411,7 +395,6 @@ static bool needs_no_verification(const operation_plan_t *p) {
 static bool record_copies(operation_plan_t *p) {
     const char *own = or_empty(p->status->node);
     const char *other = cluster_ready_node(p->cluster, own) ? NULL : other_master(p, own);
-    if (!plan_find(p, RECORD_STEP) && waits_for_old_master(p)) return false;
     Steps__Step *request = master_step(p, other ? other : own, STEPS__STEP__ACTION__RECORD_COPIES);
     request->backup->keeps_all = other != NULL;
     request->silence_ms = FILE_SILENCE_MS;

@@ -169,17 +169,9 @@ const Operations__OperationStep *plan_try(operation_plan_t *p, const char *name,
     return NULL;
 }
 
-// A node of release 0.3 has no handler for steps.
 const Operations__OperationStep *plan_do(operation_plan_t *p, const char *name,
                                          step_request_t request) {
-    const Operations__OperationStep *step = plan_find(p, name);
-    if (step_has_failed_with(step, ERR_UNHANDLED)) {
-        request.must_succeed = true;
-        if (!plan_try(p, name, request) && p->waiting_for)
-            plan_wait(p, PLAN_TEXT(p, "an upgrade of node %s", or_empty(step->node)));
-        return NULL;
-    }
-    step = plan_try(p, name, request);
+    const Operations__OperationStep *step = plan_try(p, name, request);
     if (!step || step_has_succeeded(step)) return step;
     plan_fail(p, "%s: %s", name, step->message);
     return NULL;

@@ -32,10 +32,9 @@ typedef struct {
     cluster_objects_t cluster;
     const char *const *masters; // the names of their nodes
     size_t masters_len;
-    const char *store_id;   // "": not known
-    const char *acquirer;   // an operation whose write for a lock may still arrive, or NULL
-    const char *old_master; // a master of release 0.3 that is copying volumes, or NULL
-    const char *rotation;   // the master on which `troupe rotate` runs, or NULL
+    const char *store_id; // "": not known
+    const char *acquirer; // an operation whose write for a lock may still arrive, or NULL
+    const char *rotation; // the master on which `troupe rotate` runs, or NULL
     step_progress_t step;
     struct restore_client *client; // has the answers for a Restore, and gets its further requests
     int64_t now_wall_ms;

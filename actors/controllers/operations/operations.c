@@ -58,7 +58,6 @@ typedef struct {
     map_t runs;                // key -> operation_run_t, of those that have not ended
     char *acquirer;            // the key whose write for a lock has no known outcome yet, or NULL
     int64_t acquirer_revision; // the revision of its object before that write
-    command_lease_t old_backup;
 } operations_t;
 
 static const record_t *object_of(controller_t *c, const char *key, const kind_t **ret_kind) {
@@ -123,12 +122,7 @@ static const char *find_acquirer(controller_t *c, const char *own_key) {
 }
 
 static void add_commands(controller_t *c, operation_view_t *v) {
-    operations_t *self = controller_state(c);
     const records_t all = informer_all(controller_cache(c, LEASES));
-    const record_t *backup =
-        informer_get(controller_cache(c, LEASES), COMMAND_LEASE_NAMESPACE, BACKUP_LEASE_NAME);
-    v->old_master = command_lease_holder(&self->old_backup, backup ? backup->object : NULL,
-                                         actor_now_ms(controller_actor(c)));
     for (size_t i = 0; !v->rotation && i < all.len; i++)
         v->rotation = command_lease_rotating(all.at[i]->object, v->now_wall_ms);
 }

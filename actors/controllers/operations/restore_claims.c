@@ -140,7 +140,7 @@ static err_t create_claim(const operation_plan_t *p, claim_entry_t *claim, why_t
 // Backups leave out a volume that no pod has used, but this one has data.
 static err_t mark_used(const operation_plan_t *p, const claim_entry_t *claim, const char *volume,
                        why_t *why) {
-    const int64_t copy_ms = step_result(restore_find_on_node(p, step_of(p, claim)))->timemillis;
+    const int64_t copy_ms = step_result(plan_find(p, step_of(p, claim)))->timemillis;
     text_t json = {.arena = p->arena};
     char time[TIME_TEXT_MAX];
     text_add(&json, "{\"metadata\":{\"annotations\":{\"" ANNOTATION_FOLDER_USED "\":\"yes\"");
@@ -188,7 +188,7 @@ static err_t bind_claim(operation_plan_t *p, const claim_entry_t *claim, why_t *
 
 // The data are on the node.
 static err_t complete(operation_plan_t *p, claim_entry_t *claim, why_t *why) {
-    const int64_t copy_ms = step_result(restore_find_on_node(p, step_of(p, claim)))->timemillis;
+    const int64_t copy_ms = step_result(plan_find(p, step_of(p, claim)))->timemillis;
     char time[TIME_TEXT_MAX];
     err_t err = is_empty(claim->uid) ? create_claim(p, claim, why) : ERR_OK;
     if (!err && !has_state(claim, RESTORE_CLAIM_BINDING)) {
@@ -220,7 +220,7 @@ bool restore_claims_bring(operation_plan_t *p) {
 }
 
 static bool was_cut_short(const operation_plan_t *p, const claim_entry_t *claim) {
-    const Operations__OperationStep *step = restore_find_on_node(p, step_of(p, claim));
+    const Operations__OperationStep *step = plan_find(p, step_of(p, claim));
     return step && (step_may_still_run(step) || step_was_unreachable(step));
 }
 
@@ -230,9 +230,8 @@ bool restore_claims_release(operation_plan_t *p) {
     for (size_t i = 0; i < p->status->plan->n_claims; i++) {
         claim_entry_t *claim = p->status->plan->claims[i];
         const bool is_fetching = has_state(claim, RESTORE_CLAIM_FETCHING);
-        const bool has_data =
-            has_state(claim, RESTORE_CLAIM_BINDING) ||
-            (is_fetching && step_has_succeeded(restore_find_on_node(p, step_of(p, claim))));
+        const bool has_data = has_state(claim, RESTORE_CLAIM_BINDING) ||
+                              (is_fetching && step_has_succeeded(plan_find(p, step_of(p, claim))));
         why_t why;
         err_t err = ERR_OK;
         if (has_data && !is_abandoned)

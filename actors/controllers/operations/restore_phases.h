@@ -21,12 +21,9 @@ bool restore_goes_on(operation_plan_t *p, err_t err, const why_t *why);
 // Adds a line for people to the status, once.
 PRINTF_LIKE(2, 3) void restore_note(const operation_plan_t *p, const char *format, ...);
 Steps__Step *restore_master_step(const operation_plan_t *p, Steps__Step__Action action);
-// As plan_try. A fetch gets its access, and a node of release 0.3 is reached through a master.
+// As plan_try. A fetch gets its access.
 const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, const char *name,
                                                      Steps__Step *step, int64_t patience_ms);
-// Returns that step if it has begun, else NULL.
-const Operations__OperationStep *restore_find_on_node(const operation_plan_t *p, const char *name);
-void restore_drop_on_node(operation_plan_t *p, const char *name);
 
 // ---- restore_create.c ---------------------------------------------------------------------------
 // Reads the objects that the master has taken from the backup.

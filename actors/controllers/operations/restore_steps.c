@@ -4,7 +4,6 @@
 
 enum { NOTES_MAX = 200, LAST_MS_OF_SECOND = 999 };
 
-#define BRIDGED  " through a master"
 #define ASK_STEP "ask for the passwords of "
 
 const Operations__RestoreSpec *restore_spec(const operation_plan_t *p) {
@@ -41,7 +40,6 @@ static const char *ready_master(const operation_plan_t *p) {
 
 restore_client_t *restore_client_at(const operation_plan_t *p, const char *moment) {
     p->view->client->moment = moment;
-    p->view->client->bridge = ready_master(p);
     return p->view->client;
 }
 
@@ -94,19 +92,5 @@ const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, const 
         request.grant->volumes = step->volumes;
         request.grant->n_volumes = step->n_volumes;
     }
-    const Operations__OperationStep *tried = plan_try(p, name, request);
-    if (!step_has_failed_with(tried, ERR_UNHANDLED) || !master) return tried;
-    step->old_node = step->node;
-    step->node = master;
-    return plan_try(p, PLAN_TEXT(p, "%s" BRIDGED, name), request);
-}
-
-const Operations__OperationStep *restore_find_on_node(const operation_plan_t *p, const char *name) {
-    const Operations__OperationStep *bridged = plan_find(p, PLAN_TEXT(p, "%s" BRIDGED, name));
-    return bridged ? bridged : plan_find(p, name);
-}
-
-void restore_drop_on_node(operation_plan_t *p, const char *name) {
-    plan_drop(p, plan_find(p, PLAN_TEXT(p, "%s" BRIDGED, name)));
-    plan_drop(p, plan_find(p, name));
+    return plan_try(p, name, request);
 }

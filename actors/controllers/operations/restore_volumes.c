@@ -47,7 +47,7 @@ static bool end_volume(operation_plan_t *p, Operations__OperationVolume *v, cons
                        const char *message) {
     v->state = state;
     v->message = problem_escape(p->arena, PLAN_TEXT(p, "%.*s", MESSAGE_BYTES_MAX, message));
-    restore_drop_on_node(p, step_of(p, v));
+    plan_drop(p, plan_find(p, step_of(p, v)));
     return true;
 }
 
@@ -190,7 +190,7 @@ static bool fetch(operation_plan_t *p, Operations__OperationVolume *v, covered_v
         return end_volume(p, v, OPERATION_FAILED, or_empty(step->message));
     PLAN_EACH_VOLUME(p, other)
     if (streq(or_empty(other->node), or_empty(v->node))) other->has_group = other->group = 1;
-    restore_drop_on_node(p, step_of(p, v));
+    plan_drop(p, plan_find(p, step_of(p, v)));
     return true;
 }
 

@@ -53,8 +53,7 @@ static void fail_attempt(step_caller_t *call, controller_t *c, err_t err, const 
 static void open_step(step_stream_t *s, controller_t *c, const Steps__Step *step) {
     if (s->ask) actor_cancel(controller_actor(c), s->ask);
     free(s->node);
-    *s = (step_stream_t){
-        .node = step->backup || step->upgrade || *step->old_node ? NULL : str_dup(step->node)};
+    *s = (step_stream_t){.node = step->backup || step->upgrade ? NULL : str_dup(step->node)};
     s->ask = controller_open(c, &step->base, &s->id);
 }
 

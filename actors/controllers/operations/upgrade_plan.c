@@ -50,11 +50,7 @@ static const Operations__OperationStep *run_step(operation_plan_t *p, const char
                                                  Steps__Step *request, const char *context) {
     const Operations__OperationStep *step = plan_try(p, name, (step_request_t){.step = request});
     if (!step || step_has_succeeded(step)) return step;
-    plan_fail(p, "%s: %s", context,
-              step_has_failed_with(step, ERR_UNHANDLED)
-                  ? PLAN_TEXT(p, "%s runs an older release, so type `sudo troupe upgrade FILE`",
-                              or_empty(step->node))
-                  : or_empty(step->message));
+    plan_fail(p, "%s: %s", context, or_empty(step->message));
     return NULL;
 }
 

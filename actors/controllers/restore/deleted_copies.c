@@ -14,9 +14,7 @@ static err_t ask(restore_client_t *c, const ProtobufCMessage *message, const cha
         .reply_type = &deleted__deleted_reply__descriptor,
         .is_write = message->descriptor == &deleted__erase_deleted__descriptor,
         .patience_ms = RESTORE_PATIENCE_MS};
-    const err_t err = restore_ask(c, request, (void **)ret, why);
-    return err == ERR_UNHANDLED ? why_set(why, err, "an undelete needs this release on all masters")
-                                : err;
+    return restore_ask(c, request, (void **)ret, why);
 }
 
 static int oldest_first(const void *left, const void *right) {

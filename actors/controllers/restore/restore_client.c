@@ -142,10 +142,9 @@ err_t restore_patch(restore_client_t *c, const kind_t *kind, const char *ns, con
 // ---- nodes --------------------------------------------------------------------------------------
 static err_t ask_step(restore_client_t *c, const Steps__Step *step, int64_t patience_ms,
                       Steps__Report **ret, why_t *why) {
-    const char *key =
-        arena_printf(c->arena, "step %d %s %s %s %lld", (int)step->action, step->node,
-                     step->old_node, step->n_volumes ? step->volumes[0]->claim_uid : "",
-                     step->part ? (long long)step->part->first : 0);
+    const char *key = arena_printf(c->arena, "step %d %s %s %lld", (int)step->action, step->node,
+                                   step->n_volumes ? step->volumes[0]->claim_uid : "",
+                                   step->part ? (long long)step->part->first : 0);
     return restore_ask(c,
                        (restore_request_t){.key = key,
                                            .message = &step->base,
@@ -157,12 +156,7 @@ static err_t ask_step(restore_client_t *c, const Steps__Step *step, int64_t pati
 err_t restore_ask_node(restore_client_t *c, const Steps__Step *step, int64_t patience_ms,
                        const Steps__Report **ret, why_t *why) {
     Steps__Report *report = NULL;
-    Steps__Step bridged = *step;
-    bridged.old_node = step->node;
-    bridged.node = c->bridge;
-    err_t err = ask_step(c, step, patience_ms, &report, why);
-    if (err == ERR_UNHANDLED && c->bridge && !step->part)
-        err = ask_step(c, &bridged, patience_ms, &report, why);
+    const err_t err = ask_step(c, step, patience_ms, &report, why);
     if (err) return err;
     assert(report);
     if (!report->result) report->result = msg_new(c->arena, &operations__step_result__descriptor);

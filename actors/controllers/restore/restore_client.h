@@ -38,7 +38,6 @@ typedef struct restore_client {
     arena_t *arena;
     const scheme_t *scheme; // one reference; it begins as the compiled one
     const char *moment;     // begins the keys of reads, so another one reads again; may be NULL
-    const char *bridge;     // a master that passes steps on to nodes of release 0.3, or NULL
     err_t (*perform)(void *arg, const restore_request_t *request, void **ret_reply, why_t *why);
     void *arg;
     const map_t *answers; // key -> restore_answer_t

@@ -18,7 +18,6 @@ typedef struct {
     Steps__Report *report;          // the last one
     Operations__StepResult *result; // that of `report`
 } node_step_t;
-typedef err_t node_step_fn(const node_step_t *step, why_t *why);
 
 node_step_t node_step_new(arena_t *arena, step_node_t node, const Steps__Step *request);
 // Continues in a second process, which ends with this one. The kubelet waits for a child that it

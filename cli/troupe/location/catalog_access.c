@@ -60,8 +60,7 @@ static err_t choose_copy(const node_step_t *step, const location_t *l, Steps__Fe
     return err;
 }
 
-// Only the node knows whether it needs a copy, so it gets the refusal. A node of release 0.3 knows
-// only times, and finds no copy before the first millisecond.
+// Only the node knows whether it needs a copy, so it gets the refusal.
 void catalog_access_for_fetch(const node_step_t *step, const location_t *l) {
     Steps__Fetch *fetch = msg_new(l->arena, &steps__fetch__descriptor);
     why_t why;
@@ -71,5 +70,4 @@ void catalog_access_for_fetch(const node_step_t *step, const location_t *l) {
     fetch->has_time = step->request->part->has_time || *step->request->part->backup;
     if (!choose_copy(step, l, fetch, &why)) return;
     fetch->refusal = problem_escape(l->arena, why.text);
-    fetch->before_ms = 1;
 }

@@ -4,7 +4,6 @@
 #include "cli/troupe/steps/step_client.h"
 #include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/base/clock.h"
-#include "runtime/client/command_lease.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
 #include <signal.h>
@@ -15,7 +14,6 @@ enum { ATTEMPT_MS = 1000 };
 typedef struct {
     operation_follower_t *follower;
     step_client_t client; // its arena is that of one step
-    command_lease_t lease;
     step_progress_t step;
     int64_t began_ms; // that step
 } lone_backup_t;
@@ -68,15 +66,10 @@ static err_t perform(const lone_backup_t *b, const step_request_t *r, const Step
 static err_t read_cluster(lone_backup_t *b, operation_view_t *view, why_t *why) {
     const Operations__OperationStatus *status = operation_status(view->op);
     client_t *client = b->follower->client;
-    void *lease = NULL;
     if (!status->n_steps || !status->steps[0]->result ||
         is_empty(status->steps[0]->result->repository))
         if (!b->step.result || is_empty(b->step.result->repository)) return ERR_OK;
     if (!client) return why_set(why, ERR_UNAVAILABLE, "no API server answers");
-    if (admin_get(client, view->arena, &lease_kind, COMMAND_LEASE_NAMESPACE, BACKUP_LEASE_NAME,
-                  &lease, NULL))
-        lease = NULL;
-    view->old_master = command_lease_holder(&b->lease, lease, clock_monotonic_ms());
     return operation_follow_list(client, view->arena, &view->cluster, why);
 }
 

@@ -7,7 +7,6 @@
 #include "cli/troupe/operations/backup_file.h"
 #include "cli/troupe/operations/part_steps.h"
 #include "cli/troupe/operations/upgrade_steps.h"
-#include "cli/troupe/steps/old_steps.h"
 #include "runtime/base/fs.h"
 #include <fcntl.h>
 #include <unistd.h>
@@ -19,10 +18,7 @@ static err_t run(const node_step_t *step, const topology_vars_t *vars, why_t *wh
     if (s->upgrade) return upgrade_steps_run(step, vars, why);
     if (s->probe) return restic_probe_run(step, why);
     if (s->part) return part_steps_run(step, vars, why);
-    if (!*s->old_node)
-        return s->backup ? backup_file_step(step, vars, why) : volume_action_run(step, why);
-    const err_t err = old_steps_call(step, vars, s->old_node, why);
-    return err ? why_wrap(why, err, "node %s", s->old_node) : ERR_OK;
+    return s->backup ? backup_file_step(step, vars, why) : volume_action_run(step, why);
 }
 
 err_t cmd_node_step(int argc, char **argv, why_t *why) {

@@ -1,6 +1,5 @@
 #include "cli/troupe/steps/step_client.h"
 #include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/steps/old_steps.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/problems/problem.h"
 
@@ -39,9 +38,7 @@ static err_t call(step_client_t c, const Steps__Step *step, const Steps__Report 
 
 err_t step_client_call(step_client_t c, const Steps__Step *step, const Steps__Report **ret,
                        why_t *why) {
-    const node_step_t old = node_step_new(c.arena, (step_node_t){0}, step);
-    *ret = old.report;
-    err_t err = call(c, step, ret, why);
-    if (err == ERR_UNHANDLED) err = old_steps_call(&old, c.vars, step->node, why);
+    *ret = node_step_new(c.arena, (step_node_t){0}, step).report;
+    const err_t err = call(c, step, ret, why);
     return err ? why_wrap(why, err, "node %s", step->node) : ERR_OK;
 }

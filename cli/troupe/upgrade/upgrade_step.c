@@ -7,7 +7,6 @@
 // so these never change. New steps go into steps.proto.
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/kubelet/runtime/registry.h"
-#include "actors/kubelet/steps/volume/volume_action.h"
 #include "actors/kubelet/upgrade/upgrade_state.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/image_import.h"
@@ -15,7 +14,6 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/versions.h"
 #include "cli/troupe/setup/k3s_volumes.h"
-#include "cli/troupe/steps/old_steps.h"
 #include "cli/troupe/steps/upgrade_call.h"
 #include "cli/troupe/upgrade/upgrade_check.h"
 #include "cli/troupe/upgrade/upgrade_health.h"
@@ -177,10 +175,6 @@ static err_t step_finish_import(machine_step_t *s, why_t *why) {
     return ERR_OK;
 }
 
-static err_t step_volumes(machine_step_t *s, why_t *why) {
-    return old_steps_serve(s->arena, &s->vars, s->arguments[-1], volume_action_run, &s->out, why);
-}
-
 static err_t run_step(machine_step_t *s, const char *name, int arguments_len, why_t *why) {
     static const struct {
         const char *name;
@@ -194,10 +188,7 @@ static err_t run_step(machine_step_t *s, const char *name, int arguments_len, wh
                  {"confirm", 1, step_confirm},
                  {"give-up", 1, step_give_up},
                  {IMPORT_CHECK_STEP, 0, step_finish_import},
-                 {IMPORT_FINISH_STEP, 0, step_finish_import},
-                 {OLD_STEP_COPY, 0, step_volumes},
-                 {OLD_STEP_FETCH, 0, step_volumes},
-                 {OLD_STEP_ACTION, 0, step_volumes}};
+                 {IMPORT_FINISH_STEP, 0, step_finish_import}};
     for (size_t i = 0; i < LENGTH_OF(steps); i++) {
         if (!streq(steps[i].name, name) || steps[i].arguments_len != arguments_len) continue;
         if (arguments_len && (!bundle_base() || !single_file_is_name(s->arguments[0]))) break;

@@ -95,12 +95,8 @@ ctl delete pv "$VOLUME" --wait=false > /dev/null # it stays in use
 echo 'RESTIC_PASSWORD="$(cat password)"' > "$WORK/m1/config/backup.env"
 check_text "a command is not taken for the password" 'backup.env:1: no shell reads' "$(t m1 backup)"
 echo "export RESTIC_PASSWORD='open sesame'" > "$WORK/m1/config/backup.env"
-lease() { ctl apply -n kube-system -f - > /dev/null <<< "{apiVersion: coordination.k8s.io/v1, kind: Lease, metadata: {name: troupe-backup}, spec: {holderIdentity: '$1'}}"; } # MASTER
-lease m9; echo "$VOLUME" > "$WORK/visit"
-t m1 backup > "$WORK/backup.out" & JOBS+=($!)
-check "a backup waits for that of a master of release 0.3" until_true 30 grep 'Waiting for the backup of m9' "$WORK/backup.out"
-check_empty "and writes nothing meanwhile" ls "$WORK/nas"
-lease ''; wait "${JOBS[-1]}"
+echo "$VOLUME" > "$WORK/visit"
+t m1 backup > "$WORK/backup.out"
 check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(xargs < "$WORK/backup.out")"
 check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; copies on their volume.s own machine: 2$' "$(t m1 status)"
 echo 'backupKeep: 9' > "$WORK/m1/config/config.yaml"

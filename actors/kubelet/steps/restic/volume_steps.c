@@ -25,7 +25,6 @@ const char *volume_step_folder(const node_step_t *step, size_t index) {
                         step->request->volumes[index]->folder);
 }
 
-// A step without an operation is from release 0.3, which knows the claim only by its name.
 volume_target_t volume_step_target(const node_step_t *step) {
     const Steps__Volume *volume = step->request->volumes[0];
     char *claim = arena_strdup(step->arena, volume->claim);
@@ -34,7 +33,7 @@ volume_target_t volume_step_target(const node_step_t *step) {
                              .claim = or_empty(claim),
                              .namespace_uid = volume->namespace_uid,
                              .is_typed = true,
-                             .present_uid = *step->request->operation ? volume->present_uid : NULL};
+                             .present_uid = volume->present_uid};
 }
 
 mirror_size_t volume_step_room(const node_step_t *step) {

@@ -65,9 +65,8 @@ static long long record_wall_ms(const volume_action_t *a, const volume_folder_t 
     return folder->is_in_trash || stat(path, &file) ? 0 : file.st_mtime * 1000LL;
 }
 
-// Release 0.3 reads this list as lines of words.
 static bool is_listed(const volume_action_t *a, const volume_folder_t *f) {
-    return (!f->is_in_trash || !is_empty(f->record.claim_uid)) && !strchr(f->name, ' ') &&
+    return (!f->is_in_trash || !is_empty(f->record.claim_uid)) &&
            streq(problem_escape(a->arena, f->name), f->name) &&
            !has_suffix(f->name, VOLUME_PARTIAL);
 }

@@ -651,13 +651,12 @@ Test(webhooks, are_not_asked_when_a_command_takes_the_lease_of_backups)
                         "'https://hooks.example.com/silent'}, rules: [{apiGroups: ['*'], "
                         "apiVersions: ['*'], operations: ['*'], resources: [leases]}]}]}"),
         "CREATED");
-    cr_expect(strstr(rig_create(rig, LEASE("kube-system", "troupe-backup")), "a.example.com"));
+    cr_expect(strstr(rig_create(rig, LEASE("kube-system", "troupe-rotate-1")), "a.example.com"));
     rig->as = "cli/c";
     cr_expect(strstr(rig_create(rig, LEASE("kube-system", "other")), "a.example.com"));
-    cr_expect(strstr(rig_create(rig, LEASE("default", "troupe-backup")), "a.example.com"));
-    cr_expect_str_eq(rig_apply(rig, LEASE("kube-system", "troupe-backup")), "CREATED");
+    cr_expect(strstr(rig_create(rig, LEASE("default", "troupe-rotate-1")), "a.example.com"));
     cr_expect_str_eq(rig_apply(rig, LEASE("kube-system", "troupe-rotate-1")), "CREATED");
-    (void)rig_patch(rig, "coordination.k8s.io/v1", "Lease", "kube-system", "troupe-backup", "",
+    (void)rig_patch(rig, "coordination.k8s.io/v1", "Lease", "kube-system", "troupe-rotate-1", "",
                     API__PATCH__TYPE__MERGE, "{\"spec\":{\"holderIdentity\":\"m1\"}}");
     cr_expect_eq(rig->err, ERR_OK);
     done(&rig, &story);
