@@ -44,7 +44,6 @@ err_t cmd_timeouts(int argc, char **argv, why_t *why);
 err_t cmd_network(int argc, char **argv, why_t *why);
 err_t cmd_upgrade(int argc, char **argv, why_t *why);
 err_t cmd_node_step(int argc, char **argv, why_t *why);
-err_t cmd_upgrade_step(int argc, char **argv, why_t *why);
 err_t cmd_undelete(int argc, char **argv, why_t *why);
 err_t cmd_install(int argc, char **argv, why_t *why);
 err_t cmd_uninstall(int argc, char **argv, why_t *why);

@@ -4,6 +4,7 @@
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/install/handover.h"
 #include "cli/troupe/topology/vars.h"
+#include "cli/troupe/upgrade/upgrade_step.h"
 #include "runtime/base/canary.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/io/config_tree.h"
@@ -70,7 +71,7 @@ static const cmd_t commands[] = {
     {NFT_LOAD_VERB, NULL, cmd_load_services},
     {KUBELET_STATE_VERB, NULL, cmd_node_state},
     {KUBELET_STEP_VERB, NULL, cmd_node_step},
-    {KUBELET_UPGRADE_VERB, NULL, cmd_upgrade_step},
+    {KUBELET_UPGRADE_VERB, NULL, upgrade_step_run},
 };
 
 static const cmd_t *find(const char *verb) {

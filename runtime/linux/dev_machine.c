@@ -12,6 +12,11 @@ static int64_t last_id;
 const char *const dev_machine_system_folders[] = {"/bin", "/etc",  "/gnu", "/lib", "/lib64",
                                                   "/nix", "/sbin", "/usr", NULL};
 
+bool dev_mark_is_in(const char *folder) {
+    CLEANUP(free_charp) char *mark = str_printf("%s/" DEV_MARK, folder);
+    return access(mark, F_OK) == 0;
+}
+
 bool dev_machine_shows(const char *path) {
     for (const char *const *folder = dev_machine_system_folders; *folder; folder++)
         if (has_prefix(path, *folder) && strchr("/", path[strlen(*folder)])) return true;

@@ -7,7 +7,8 @@
 
 // A file in the folder of any cluster of `troupe dev`. Only a gateway whose folder of keys lies
 // beside it takes orders for faults.
-#define DEV_MARK                "dev-cluster"
+#define DEV_MARK "dev-cluster"
+bool dev_mark_is_in(const char *folder);
 
 #define DEV_MACHINE_FOLDER      "/run/troupe-dev"
 #define DEV_MACHINE_NO_CGROUPS  DEV_MACHINE_FOLDER "/no-cgroups" // none is delegated to the user

@@ -1,5 +1,4 @@
 #include "actors/kubelet/runtime/cni_plugin.h"
-#include "actors/kubelet/runtime/containerd.h"
 #include "runtime/base/fs.h"
 #include "runtime/bundle/bundle.h"
 #include "runtime/linux/netlink.h"
@@ -14,6 +13,10 @@ static const char *const programs[] = {"bandwidth", "bridge",  "firewall", "host
                                        "loopback",  "portmap", "ptp",      "tuning"};
 
 static char *choice_path(const char *data_dir) { return str_printf("%s/cni/has-plugin", data_dir); }
+
+char *cni_path(const kubelet_args_t *a) {
+    return str_printf("%s/cni/10-troupe.conflist", a->data_dir);
+}
 
 bool cni_plugin_is_chosen(const char *data_dir) {
     CLEANUP(free_charp) char *path = choice_path(data_dir);

@@ -12,6 +12,7 @@
 // Returns the folder of the usual plugins: that of the single file, else Debian's.
 const char *cni_plugin_usual_dir(arena_t *arena);
 
+char *cni_path(const kubelet_args_t *args) MUST_USE; // of the network configuration; *returned*
 bool cni_plugin_is_chosen(const char *data_dir);
 // True also deletes Troupe's network configuration and its bridge. Repeated without harm.
 err_t cni_plugin_choose(const kubelet_args_t *args, bool has_plugin, why_t *why) MUST_USE;

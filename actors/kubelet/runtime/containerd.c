@@ -247,10 +247,6 @@ static int default_mtu(const char *node_ip) {
     return ioctl(fd, SIOCGIFMTU, &request) == 0 ? request.ifr_mtu : 0;
 }
 
-char *cni_path(const kubelet_args_t *a) {
-    return str_printf("%s/cni/10-troupe.conflist", a->data_dir);
-}
-
 char *cni_range(const kubelet_args_t *a) {
     static const char before[] = "\"subnet\": \"";
     char *path CLEANUP(free_charp) = cni_path(a), *config CLEANUP(free_charp) = NULL;

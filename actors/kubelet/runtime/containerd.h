@@ -34,7 +34,6 @@ void cni_config(const kubelet_args_t *args, const char *pod_range, int mtu, bool
 
 // Makes its folders. Repeated without harm.
 err_t containerd_prepare(const kubelet_args_t *args, why_t *why) MUST_USE;
-char *cni_path(const kubelet_args_t *args) MUST_USE; // of the network configuration; *returned*
 err_t cni_write(const kubelet_args_t *args, const char *pod_range, why_t *why) MUST_USE;
 // Returns whether the machine's MTU differs from the written one. False: it has no default route.
 bool cni_has_other_mtu(const kubelet_args_t *args);

@@ -284,7 +284,7 @@ static err_t find_cluster(dev_flags_t *f, const dev_verb_t *verb, const char **r
                           why_t *why) {
     *ret_folder = vars_socket_folder(&f->arena);
     if (f->name && dev_names_find(&f->arena, f->name, ret_folder, why)) return ERR_NOT_FOUND;
-    if (!*ret_folder || !dev_folder_is(*ret_folder))
+    if (!*ret_folder || !dev_mark_is_in(*ret_folder))
         return why_set(why, ERR_NOT_FOUND,
                        "TROUPE_SOCKET names no running cluster of `troupe dev`; set the variables "
                        "that it has printed");

@@ -67,11 +67,6 @@ static err_t choose_disk(arena_t *arena, dev_folder_use_t use, const char **ret_
     return fs_make_dirs(*ret_base, 0700, why);
 }
 
-bool dev_folder_is(const char *path) {
-    CLEANUP(free_charp) char *mark = str_printf("%s/" DEV_MARK, path);
-    return access(mark, F_OK) == 0;
-}
-
 bool dev_folder_has_containers(const char *path) {
     CLEANUP(free_charp) char *machines = str_printf("%s/" SITE_MACHINES, path);
     return !fs_is_missing(machines);
@@ -108,7 +103,7 @@ void dev_folder_remove(const char *path) {
 void dev_folder_remove_if_abandoned(const char *path) {
     struct stat st;
     if (lstat(path, &st) < 0 || !S_ISDIR(st.st_mode) || st.st_uid != geteuid() ||
-        (st.st_mode & (S_IRWXG | S_IRWXO)) || !dev_folder_is(path))
+        (st.st_mode & (S_IRWXG | S_IRWXO)) || !dev_mark_is_in(path))
         return;
     CLEANUP(free_charp) char *lock = str_printf("%s/troupe.lock", path);
     CLEANUP(close_fdp) int fd = open(lock, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);

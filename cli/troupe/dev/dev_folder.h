@@ -37,6 +37,5 @@ bool dev_folder_is_disposable(const char *path);
 bool dev_folder_is_temporary_name(const char *path); // it was not made for a kept cluster
 bool dev_folder_has_containers(const char *path);
 void dev_folder_remove_if_abandoned(const char *path);
-bool dev_folder_is(const char *path); // dev_folder_make has made it
 // Removes only a disposable folder, and enters neither links nor mounts.
 void dev_folder_remove(const char *path);

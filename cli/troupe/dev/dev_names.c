@@ -8,6 +8,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
 #include "runtime/base/vec.h"
+#include "runtime/linux/dev_machine.h"
 #include "runtime/linux/spawn.h"
 #include "runtime/retry/wait.h"
 #include <errno.h>
@@ -163,7 +164,7 @@ static err_t not_found(const char *name, why_t *why) {
 
 err_t dev_names_find(arena_t *arena, const char *name, const char **ret_link, why_t *why) {
     const err_t err = link_of(arena, name, ret_link, why);
-    if (err || (keeper_of(*ret_link) && dev_folder_is(*ret_link))) return err;
+    if (err || (keeper_of(*ret_link) && dev_mark_is_in(*ret_link))) return err;
     if (!dev_record_exists(*ret_link) || !is_kept(*ret_link)) return not_found(name, why);
     return why_set(why, ERR_NOT_FOUND, "the cluster %s is stopped; run `troupe dev start %s`", name,
                    name);
@@ -223,7 +224,7 @@ err_t dev_names_list(why_t *why) {
     for (size_t i = 0; i < names.len; i++) {
         const char *link = "";
         if (link_of(&arena, names.at[i], &link, nullptr)) continue;
-        if (!(keeper_of(link) && dev_folder_is(link)) && !is_kept(link)) continue;
+        if (!(keeper_of(link) && dev_mark_is_in(link)) && !is_kept(link)) continue;
         vec_push(&cells, names.at[i]);
         vec_push(&cells, dev_folder_has_containers(link) ? "containers" : "simulated");
         vec_push(&cells, arena_printf(&arena, "%s/" DEV_KUBECONFIG, link));
@@ -268,7 +269,7 @@ err_t dev_names_delete(const char *name, why_t *why) {
     err_t err = link_of(&arena, name, &link, why);
     if (!err && !keeper_of(link) && fs_is_missing(link)) return not_found(name, why);
     CLEANUP(free_charp) char *folder = realpath(link, NULL);
-    if (!err && dev_folder_is(link)) err = dev_folder_give_up(link, why);
+    if (!err && dev_mark_is_in(link)) err = dev_folder_give_up(link, why);
     if (!err) err = end_keeper(name, link, why);
     if (err || keeper_of(link)) return err; // a new cluster has the name
     if (folder) dev_folder_remove_if_abandoned(folder);

@@ -1,14 +1,18 @@
 #include "cli/troupe/supervisor/service.h"
 #include "cli/troupe/boot/start_wait.h"
 #include "cli/troupe/check/config_check.h"
-#include "cli/troupe/cmd.h"
+#include "cli/troupe/install/handover.h"
 #include "cli/troupe/settings/settings.h"
 #include "cli/troupe/supervisor/cluster_check.h"
 #include "cli/troupe/supervisor/own_kubeconfig.h"
 #include "cli/troupe/supervisor/unit.h"
 #include "cli/troupe/topology/lock.h"
 #include "runtime/base/fs.h"
+#include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/pidfd.h>
 #include <unistd.h>
 
 enum {
@@ -66,9 +70,44 @@ static err_t start_by_unit(arena_t *arena, const topology_vars_t *vars, const ch
 }
 
 // ---- in the background --------------------------------------------------------------------------
+// `by_unit`: systemd sends the first signal. A second one would end the processes at once.
+static err_t stop(pid_t pid, bool by_unit, int64_t wait_s, why_t *why) {
+    CLEANUP(close_fdp) int pidfd = pidfd_open(pid, 0);
+    if (pidfd < 0 && errno == ESRCH) return ERR_OK;
+    if (pidfd < 0 || (!by_unit && pidfd_send_signal(pidfd, SIGTERM, NULL, 0) < 0))
+        return why_errno(why, errno, "stop process %d", (int)pid);
+    err_t e = by_unit ? unit_stop(false, why) : ERR_OK;
+    if (e) return e;
+    struct pollfd gone = {pidfd, POLLIN, 0};
+    if (poll(&gone, 1, (int)(wait_s * 1000)) > 0) return ERR_OK;
+    // The kernel kills its children with it.
+    pidfd_send_signal(pidfd, SIGKILL, NULL, 0);
+    if (poll(&gone, 1, SERVICE_STOP_WAIT_S * 1000) > 0) return ERR_OK;
+    return why_set(why, ERR_TIMEOUT, "process %d does not end", (int)pid);
+}
+
+err_t service_stop_within(const topology_vars_t *vars, int64_t wait_s, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {};
+    pid_t pid = 0;
+    (void)handover_withdraw(vars->run); // else an upgrade would start Troupe again
+    err_t e = lock_holder(vars_pid_file(&arena, vars), &pid, why);
+    // systemd would restart a unit that has failed or whose process is killed.
+    bool by_unit =
+        (!e || e == ERR_NOT_FOUND) && streq(vars->run, "/run/troupe") && unit_runs(e ? 0 : pid);
+    if (e == ERR_NOT_FOUND) {
+        e = by_unit ? unit_stop(true, why) : ERR_OK;
+        if (!e) start_wait_forget(vars);
+        if (!e) printf("no cluster runs in %s\n", vars->run);
+    } else if (!e) {
+        e = stop(pid, by_unit, wait_s, why);
+        if (!e && by_unit) e = unit_stop(true, why);
+        if (!e) printf("stopped (process %d)\n", (int)pid);
+    }
+    return e;
+}
+
 err_t service_stop(const topology_vars_t *vars, why_t *why) {
-    const char *argv[] = {"troupe", "down", "--run-dir", vars->run, NULL};
-    return cmd_down(LENGTH_OF(argv) - 2, (char **)(void *)(argv + 1), why);
+    return service_stop_within(vars, SERVICE_STOP_WAIT_S, why);
 }
 
 static err_t start_in_background(const topology_vars_t *vars, const char *topology, why_t *why) {

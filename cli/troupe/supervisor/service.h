@@ -10,7 +10,10 @@ err_t service_start(const topology_vars_t *vars, why_t *why) MUST_USE;
 // starts it only if the unit is enabled already.
 err_t service_start_topology(const topology_vars_t *vars, const char *topology, bool enables,
                              why_t *why) MUST_USE;
-err_t service_stop(const topology_vars_t *vars, why_t *why) MUST_USE; // as `troupe down`
+// Stops it, and kills it after `wait_s`. Containers continue to run.
+err_t service_stop_within(const topology_vars_t *vars, int64_t wait_s, why_t *why) MUST_USE;
+constexpr int64_t SERVICE_STOP_WAIT_S = 30;
+err_t service_stop(const topology_vars_t *vars, why_t *why) MUST_USE; // within that time
 // Stops it, and systemd starts it no more. Removes the unit if service_start has written it.
 err_t service_remove(const topology_vars_t *vars, why_t *why) MUST_USE;
 bool service_runs(const topology_vars_t *vars);

@@ -1,17 +1,10 @@
-// upgrade_step - does one step of an upgrade or an import on this machine.
-// The kubelet, or a witness's upgrader, starts it as
-//
-//     troupe upgrade-step DATA UNTESTED -- STEP ARGUMENT…
-//
-// Its output is "ok" and lines, or "error" and the reason. One version calls the steps of another,
-// so these never change. New steps go into steps.proto.
+#include "cli/troupe/upgrade/upgrade_step.h"
 #include "actors/kubelet/runtime/pull_settings.h"
 #include "actors/kubelet/runtime/registry.h"
 #include "actors/kubelet/upgrade/upgrade_state.h"
 #include "cli/troupe/admin/admin_api.h"
 #include "cli/troupe/admin/image_import.h"
 #include "cli/troupe/check/former_k3s.h"
-#include "cli/troupe/cmd.h"
 #include "cli/troupe/install/versions.h"
 #include "cli/troupe/setup/k3s_volumes.h"
 #include "cli/troupe/steps/upgrade_call.h"
@@ -198,7 +191,7 @@ static err_t run_step(machine_step_t *s, const char *name, int arguments_len, wh
     return why_set(why, ERR_UNSUPPORTED, "this machine cannot do the step \"%s\"", name);
 }
 
-err_t cmd_upgrade_step(int argc, char **argv, why_t *why) {
+err_t upgrade_step_run(int argc, char **argv, why_t *why) {
     if (argc <= STEP_AT) return why_set(why, ERR_USAGE, "internal: started by troupe upgrade");
     CLEANUP(arena_done) arena_t arena = {0};
     machine_step_t step = {.arena = &arena,

@@ -5,13 +5,13 @@
 #include "cli/troupe/backup/backup_gaps.h"
 #include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/check/former_k3s.h"
-#include "cli/troupe/dev/dev_folder.h"
 #include "cli/troupe/view/master_files.h"
 #include "cli/troupe/view/master_keys.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/api/helpers/api_address.h"
 #include "runtime/base/clock.h"
 #include "runtime/client/allowances.h"
+#include "runtime/linux/dev_machine.h"
 #include "runtime/problems/problem_table.h"
 #include "troupe/machines.pb-c.h"
 
@@ -301,7 +301,7 @@ err_t status_query_problems(store_ops_t *o, arena_t *arena, cluster_status_t *re
     topology_vars_t *vars = &o->vars;
     *ret = (cluster_status_t){.own = {.arena = arena}};
     vars_follow_socket(arena, vars);
-    const bool is_dev = vars->run && !vars->data && dev_folder_is(vars->run);
+    const bool is_dev = vars->run && !vars->data && dev_mark_is_in(vars->run);
     if (is_dev) vars->data = vars->run;
     err_t err = store_vars_complete(arena, vars, why);
     if (!err) err = status_query(o, arena, ret, why);

@@ -1,19 +1,8 @@
-// ingress_shares - counts what Ingresses take of a node's limits, and decides which lose. Pure.
+// ingress_shares - decides which Ingresses lose when they exceed a node's limits. Pure.
 #pragma once
+#include "runtime/api/helpers/ingress_costs.h"
 #include "runtime/api/ingress/ingress_plan.h"
-#include "runtime/api/shares.h"
 #include "runtime/base/map.h"
-
-typedef enum {
-    INGRESS_COST_ENTRIES,  // rules, paths, and hosts of certificates
-    INGRESS_COST_BYTES,    // of the host and the path of each entry
-    INGRESS_COST_BACKENDS, // different Services and ports
-    INGRESS_COSTS,
-} ingress_cost_t;
-extern const share_limit_t ingress_limits[INGRESS_COSTS];
-
-// The work is linear in the size of the Ingress. The numbers are upper bounds.
-share_item_t ingress_costs_of(const Networking__Ingress *ingress);
 
 // Adds the Ingresses that lose to `closed`, by their address, and adds warnings for them. They keep
 // their hosts and paths, and refuse the requests. That takes a second share of the same size.

@@ -1,5 +1,5 @@
 // ingress_validate - the rules of an Ingress.
-#include "runtime/api/ingress/ingress_shares.h"
+#include "runtime/api/helpers/ingress_costs.h"
 #include "runtime/api/kinds/networking/ingress.h"
 
 #define CLASS_KEY "kubernetes.io/ingress.class" // older than the field
