@@ -1,6 +1,6 @@
 #include "actors/chaos/availability.h"
 #include "actors/chaos/experiment_plan.h"
-#include "runtime/client/chaos/url_monitor.h"
+#include "actors/shared/chaos/url_monitor.h"
 #include <sys/param.h>
 
 static void note_gap(availability_t *self, int64_t gap_ms) {

@@ -1,10 +1,10 @@
 #include "actors/chaos/client_route.h"
+#include "actors/shared/routing/ingress_plan.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/troupe/experiment.h"
-#include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/client/load_balancer.h"
 #include <strings.h>
 
 enum { POD_FAULT_LATE_MS = 1000 }; // a pod's fault begins a little after its order

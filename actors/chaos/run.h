@@ -2,10 +2,10 @@
 #pragma once
 #include "actors/chaos/availability.h"
 #include "actors/chaos/crowd.h"
-#include "runtime/api/helpers/troupe/pod_holdings.h"
+#include "actors/shared/chaos/pod_holdings.h"
+#include "actors/shared/chaos/pod_strikes.h"
+#include "actors/shared/chaos/url_monitor.h"
 #include "runtime/client/api_client.h"
-#include "runtime/client/chaos/pod_strikes.h"
-#include "runtime/client/chaos/url_monitor.h"
 
 enum {
     RUN_ERRORS_MAX = 16,

@@ -13,9 +13,9 @@
 //
 // Asks apiserver: Watch, Create, Patch. Answers the kubelet's NetworkCheck.
 #pragma once
+#include "actors/shared/network/node_dns.h"
 #include "runtime/actor/kit.h"
 #include "runtime/io/config.h"
-#include "runtime/io/node_dns.h"
 
 typedef struct {
     const char *cluster_domain;

@@ -1,9 +1,9 @@
 #include "actors/dns/service.h"
+#include "actors/shared/network/node_dns.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
-#include "runtime/io/node_dns.h"
 
 // The usual address is the tenth of the range, of which default/kubernetes has the first.
 enum { USUAL_OFFSET = 9 };

@@ -1,14 +1,14 @@
 #include "actors/proxy/balancer_node.h"
 #include "actors/proxy/ingress/haproxy_process.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
+#include "actors/shared/routing/load_balancer.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
-#include "runtime/client/load_balancer.h"
 #include "runtime/format/ip.h"
-#include "runtime/gateway_api/gateway_api_kinds.h"
 #include "runtime/linux/neighbours.h"
 #include "runtime/linux/own_address.h"
-#include "runtime/retry/backoff.h"
 #include <errno.h>
 #include <netinet/in.h>
 

@@ -1,6 +1,6 @@
 #include "actors/proxy/flows.h"
+#include "actors/shared/network/node_dns.h"
 #include "runtime/format/ip.h"
-#include "runtime/io/node_dns.h"
 
 // Of others there are no roads.
 static uint8_t protocol_of(const proxy_port_t *port) {

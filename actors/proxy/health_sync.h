@@ -1,6 +1,6 @@
-// health_sync - keeps the health check ports of Services (runtime/io/health.h) as the written
-// rules say. Strangers reach these ports, so port/NODE serves them where the topology has it,
-// without root. The proxy itself serves kube-proxy's pages on loopback, and ports below 1024.
+// health_sync - keeps the health check ports of Services (actors/shared/network/health.h) as the
+// written rules say. Strangers reach these ports, so port/NODE serves them where the topology has
+// it, without root. The proxy itself serves kube-proxy's pages on loopback, and ports below 1024.
 #pragma once
 #include "actors/proxy/rules.h"
 #include "runtime/actor/kit.h"

@@ -5,7 +5,7 @@
 // is turned off or its last object is deleted.
 #pragma once
 #include "actors/proxy/proxy_actor.h"
-#include "runtime/client/network_follow.h"
+#include "actors/shared/network/network_follow.h"
 
 typedef struct {
     const actor_def_t *actor;

@@ -9,14 +9,14 @@
 #include "actors/proxy/route_sync.h"
 #include "actors/proxy/service_costs.h"
 #include "actors/proxy/service_shares.h"
-#include "runtime/api/helpers/cluster_ranges.h"
+#include "actors/shared/host/host_repair.h"
+#include "actors/shared/network/cluster_ranges.h"
+#include "actors/shared/network/node_dns.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
-#include "runtime/client/load_balancer.h"
 #include "runtime/client/records.h"
-#include "runtime/io/node_dns.h"
-#include "runtime/linux/host_repair.h"
 #include "runtime/linux/netlink_watch.h"
 #include <sys/epoll.h>
 

@@ -1,9 +1,9 @@
 #include "actors/proxy/route_sync.h"
 #include "actors/proxy/overlay/tunnel_device.h"
 #include "actors/proxy/overlay/tunnel_findings.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/netlink_watch.h"
-#include "runtime/retry/backoff.h"
 #include <net/if.h>
 #include <sys/epoll.h>
 

@@ -7,8 +7,8 @@
 #include "actors/proxy/overlay/route_prober.h"
 #include "actors/proxy/overlay/tunnel_programs.h"
 #include "actors/proxy/proxy_actor.h"
-#include "runtime/client/network_follow.h"
-#include "runtime/linux/host_check.h"
+#include "actors/shared/host/host_check.h"
+#include "actors/shared/network/network_follow.h"
 
 enum { ROUTE_SYNC_TAGS = 16 };
 

@@ -1,9 +1,9 @@
 // routes - which routes lead to the other nodes' pods (host-gw), and which are ours and lead
 // nowhere any more. Pure.
 #pragma once
+#include "actors/shared/host/host_check.h"
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/format/ip.h"
-#include "runtime/linux/host_check.h"
 
 enum { ROUTES_FAMILIES = IP_V6 + 1 }; // the length of an array with an ip_family_t as its index
 #define ROUTES_EACH_FAMILY(f) for (ip_family_t f = IP_V4; (f) <= IP_V6; (f)++)

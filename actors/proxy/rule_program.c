@@ -1,7 +1,7 @@
 #include "actors/proxy/rule_program.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/program.h"
-#include "runtime/retry/backoff.h"
 
 enum {
     TIMEOUT_FIRST_MS = 60 * 1000, // 10,000 services take iptables-nft 5 s of CPU

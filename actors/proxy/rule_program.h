@@ -1,8 +1,8 @@
 // rule_program - runs the programs that read and write rules, one at a time, and keeps the back-off
 // and the finding of their failures.
 #pragma once
+#include "actors/shared/host/host_check.h"
 #include "runtime/actor/child.h"
-#include "runtime/linux/host_check.h"
 
 enum { RULE_PROGRAM_TAGS = 2 };
 

@@ -1,8 +1,8 @@
 #include "actors/proxy/rules.h"
+#include "actors/shared/network/node_dns.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/ip.h"
-#include "runtime/io/node_dns.h"
 #include <gnutls/crypto.h>
 
 enum { HASH_CHARS = 16, SHA256_BYTES = 32 };

@@ -14,10 +14,10 @@
 // kept apart so that a change of one service touches its own and single rules of those that list
 // services.
 #pragma once
+#include "actors/shared/network/health.h"
 #include "runtime/api/suspect.h"
 #include "runtime/base/arena.h"
 #include "runtime/base/text.h"
-#include "runtime/io/health.h"
 
 typedef struct {
     const char *ip;

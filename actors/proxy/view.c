@@ -1,9 +1,9 @@
 #include "actors/proxy/view.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/api/suspect.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
-#include "runtime/client/load_balancer.h"
 #include "runtime/format/ip.h"
 
 #define SERVICE_LABEL  "kubernetes.io/service-name"

@@ -1,8 +1,8 @@
 #include "actors/scheduler/device_jobs.h"
 #include "runtime/api/codec/codec.h"
+#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
-#include "runtime/retry/backoff.h"
 
 enum { RETRY_MS = 50, UNSURE_RETRY_MS = 500 };
 static const backoff_t retry_backoff = {.first_ms = SCHED_BACKOFF_FIRST_MS,

@@ -4,11 +4,11 @@
 #include "runtime/api/kinds.h"
 #include "runtime/api/suspect.h"
 #include "runtime/api/values/quantity.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/hash.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/number.h"
-#include "runtime/retry/backoff.h"
 
 enum {
     SLOTS_MIN = 64,

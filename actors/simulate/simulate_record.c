@@ -1,6 +1,6 @@
 #include "actors/simulate/simulate_record.h"
+#include "actors/shared/page/page_rows.h"
 #include "runtime/format/json_writer.h"
-#include "runtime/page/page_rows.h"
 
 enum { FLOWS_EVERY = 1000 / RECORD_FRAME_MS }; // frames
 

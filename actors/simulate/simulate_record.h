@@ -1,8 +1,8 @@
 // simulate_record - writes a simulated run as a page_feed, which `troupectl ui -f` shows. It only
 // reads the simulation, so the run and its hash stay the same.
 #pragma once
+#include "actors/shared/page/page_feed.h"
 #include "actors/simulate/simulate_client.h"
-#include "runtime/page/page_feed.h"
 #include "runtime/sim/sim.h"
 
 enum { RECORD_FRAME_MS = 50 };

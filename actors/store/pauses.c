@@ -1,9 +1,9 @@
-// Reports the pauses of members and of this member's disk (runtime/client/allowances.h).
+// Reports the pauses of members and of this member's disk (actors/shared/liveness/allowances.h).
 //
 // A member that was stopped or cut off sees all others pause. So only a leader with a majority
 // reports another member, and a member that was late reports itself.
+#include "actors/shared/liveness/allowances.h"
 #include "actors/store/store_inner.h"
-#include "runtime/client/allowances.h"
 #include "troupe/pauses.pb-c.h"
 
 enum {

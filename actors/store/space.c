@@ -10,13 +10,13 @@
 // Members tell their leader: where no majority has room, what grows would never be committed, and
 // is refused as on a full disk of its own. A leader with a full disk hands over if the others are a
 // majority with room.
+#include "actors/shared/problems/problem_table.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
-#include "runtime/problems/problem_table.h"
 #include "store/aside.h"
 #include "store/offline.h"
 

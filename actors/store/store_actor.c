@@ -1,4 +1,5 @@
 #include "actors/store/store_actor.h"
+#include "actors/shared/status/store_alarms.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/api/message/msg.h"
@@ -7,7 +8,6 @@
 #include "runtime/base/log.h"
 #include "runtime/base/version.h"
 #include "runtime/io/files.h"
-#include "runtime/status/store_alarms.h"
 #include "store/damage.h"
 #include "store/rocks.h"
 

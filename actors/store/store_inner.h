@@ -1,12 +1,12 @@
 // store_inner - what the files of the store actor share; nobody outside actors/store includes it.
 #pragma once
+#include "actors/shared/problems/problem.h"
 #include "actors/store/entries.h"
 #include "actors/store/store_actor.h"
-#include "runtime/actor/timeouts.h"
 #include "runtime/actor/survey.h"
+#include "runtime/actor/timeouts.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
-#include "runtime/problems/problem.h"
 #include "store/lessor.h"
 #include "store/machine.h"
 #include "store/mvcc/backlog.h"

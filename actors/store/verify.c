@@ -3,14 +3,14 @@
 //
 // A member with such damage stops only when the sound others are a majority without it. Until then
 // it serves what it can, so that a backup can be made.
+#include "actors/shared/problems/problem_table.h"
+#include "actors/shared/status/store_alarms.h"
 #include "actors/store/disk_actor.h"
 #include "actors/store/repair_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
-#include "runtime/problems/problem_table.h"
-#include "runtime/status/store_alarms.h"
 #include "store/damage.h"
 #include "store/offline.h"
 #include "store/rocks.h"

@@ -1,9 +1,9 @@
 // launcher - the static program at the start of the single file. It unpacks the rest into a folder
 // for its version, and runs troupe from there; under the name troupectl it runs that.
+#include "actors/shared/bundle/bundle.h"
+#include "actors/shared/bundle/single_file.h"
 #include "cli/launcher/unpack.h"
 #include "runtime/base/fs.h"
-#include "runtime/bundle/bundle.h"
-#include "runtime/bundle/single_file.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>

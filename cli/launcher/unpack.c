@@ -1,7 +1,7 @@
 #include "cli/launcher/unpack.h"
+#include "actors/shared/bundle/bundle.h"
 #include "cli/launcher/archive.h"
 #include "runtime/base/fs.h"
-#include "runtime/bundle/bundle.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <fcntl.h>

@@ -1,12 +1,12 @@
 #include "actors/kubelet/kubelet.h"
+#include "actors/machine/install/handover.h"
+#include "actors/machine/topology/vars.h"
 #include "actors/proxy/nftables/nft_load.h"
-#include "cli/client/dev_shell.h"
+#include "actors/shared/bundle/bundle.h"
+#include "actors/shared/command/dev_shell.h"
+#include "actors/steps/upgrade/upgrade_step.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/install/handover.h"
-#include "cli/troupe/topology/vars.h"
-#include "cli/troupe/upgrade/upgrade_step.h"
 #include "runtime/base/canary.h"
-#include "runtime/bundle/bundle.h"
 #include "runtime/io/config_tree.h"
 #include <unistd.h>
 

@@ -1,12 +1,12 @@
 #include "cli/troupectl/ctl.h"
-#include "cli/client/client_scheme.h"
-#include "cli/client/dev_shell.h"
+#include "actors/shared/command/client_scheme.h"
+#include "actors/shared/command/dev_shell.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/message/unknown_fields.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/utf8.h"
-#include "runtime/retry/wait.h"
+#include "runtime/base/wait.h"
 #include <stdarg.h>
 
 enum {

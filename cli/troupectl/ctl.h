@@ -1,11 +1,11 @@
 // ctl - what every verb of troupectl works with: its flags, the connection (made on first use),
 // one arena for the command's life, and the common ways to ask, refuse and print.
 #pragma once
-#include "cli/client/client.h"
+#include "actors/shared/command/client.h"
 #include "cli/troupectl/flags.h"
 #include "runtime/api/codec/codec.h"
-#include "runtime/api/scheme.h"
 #include "runtime/api/print/table.h"
+#include "runtime/api/scheme.h"
 #include "runtime/base/vec.h"
 
 typedef struct {

@@ -1,7 +1,7 @@
 // flags - the flags of troupectl: what they are called, what they mean. Which verb takes which, the
 // table of main.c says.
 #pragma once
-#include "cli/options/options.h"
+#include "runtime/io/options.h"
 
 typedef struct {
     // common to every verb

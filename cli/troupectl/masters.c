@@ -1,6 +1,6 @@
 // masters - keeps a file of `troupe user` up to date, since masters join and leave. Now and then a
 // command that has worked asks for them.
-#include "cli/client/client_file.h"
+#include "actors/shared/command/client_file.h"
 #include "cli/troupectl/ctl.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/config_tree.h"

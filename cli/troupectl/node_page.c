@@ -1,5 +1,5 @@
 #include "cli/troupectl/node_page.h"
-#include "cli/client/client_page.h"
+#include "actors/shared/command/client_page.h"
 
 // The page behind "/proxy" with its slash; NULL: the path is about something else.
 static const char *page_of(arena_t *arena, const char *path, const char **ret_node) {

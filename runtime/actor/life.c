@@ -9,8 +9,8 @@
 // desk, incarnation) is dropped with it. Children end before their parent and never outlive it: a
 // parent that is started again spawns them again.
 #include "runtime/actor/stage_inner.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
-#include "runtime/retry/backoff.h"
 #include <unistd.h>
 
 enum {

@@ -7,7 +7,7 @@
 //     troupe timeouts ─► ConfigMap ─► machines/NODE ─► CONFIG/machines/timeouts ─► each process
 //
 // The file is there because links and the store start before the API answers. With `standard`,
-// machines that have paused get more time (runtime/client/allowances.h).
+// machines that have paused get more time (actors/shared/liveness/allowances.h).
 #pragma once
 #include "runtime/actor/kit.h"
 

@@ -4,12 +4,12 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/api/suspect.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/base/str_list.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informers_actor.h"
-#include "runtime/retry/backoff.h"
 
 enum {
     WINDOW = STREAM_WINDOW_DEFAULT,

@@ -1,5 +1,5 @@
 #include "runtime/client/workqueue.h"
-#include "runtime/retry/backoff.h"
+#include "runtime/base/backoff.h"
 
 typedef enum { ITEM_IDLE, ITEM_WAITING, ITEM_QUEUED, ITEM_PROCESSING } item_state_t;
 

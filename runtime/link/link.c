@@ -1,10 +1,10 @@
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
 #include "runtime/base/version.h"
 #include "runtime/link/link_inner.h"
-#include "runtime/retry/backoff.h"
 #include <errno.h>
 
 enum {

@@ -1,10 +1,10 @@
 #include "runtime/net/grpc.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/map.h"
 #include "runtime/base/utf8.h"
 #include "runtime/base/vec.h"
 #include "runtime/base/version.h"
 #include "runtime/format/percent.h"
-#include "runtime/retry/backoff.h"
 #include <errno.h>
 #include <nghttp2/nghttp2.h>
 #include <sys/epoll.h>

@@ -9,7 +9,7 @@ endforeach()
 # They are clients of the cluster they measure.
 foreach(name bench_bind bench_nodes bench_workloads)
     target_sources(${name} PRIVATE control_plane.c simulated_nodes.c)
-    target_link_libraries(${name} PRIVATE cli_client)
+    target_link_libraries(${name} PRIVATE troupe_shared)
 endforeach()
 # What our JSON is measured against.
 pkg_check_modules(JANSSON IMPORTED_TARGET jansson)
@@ -22,7 +22,7 @@ add_executable(store_load store_load.c ../support/load.c ../support/load_mix.c .
 target_link_libraries(store_load PRIVATE troupe_flags troupe_actors)
 # … and of test_store_disk.sh.
 add_executable(store_ledger store_ledger.c)
-target_link_libraries(store_ledger PRIVATE troupe_flags cli_client cli_options)
+target_link_libraries(store_ledger PRIVATE troupe_flags troupe_shared)
 # … and of tests/vm/test_drbd_steps.sh, which copies it to a machine without Troupe's libraries.
 add_executable(drbd_steps ../vm/drbd_steps.c)
 target_link_libraries(drbd_steps PRIVATE troupe_flags troupe_actors)

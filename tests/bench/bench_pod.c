@@ -5,14 +5,14 @@
 // Prints medians and ratios for 1, 10 and 30 pods. Not a test: it judges nothing. A pod counts as
 // started once StartContainer has answered, or once the API shows its container running.
 #include "actors/kubelet/host/host.h"
-#include "actors/kubelet/plan/pod_config.h"
-#include "runtime/process/process.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 #include "runtime/client/informer.h"
 #include "runtime/net/grpc.h"
+#include "runtime/process/process.h"
 #include <poll.h>
 #include <signal.h>
 #include <unistd.h>

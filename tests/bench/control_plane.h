@@ -1,9 +1,9 @@
 // control_plane - what benchmarks of a whole cluster share: store on this disk, API server,
 // informers, controllers and scheduler in one process, and a client of it over ipc.
 #pragma once
-#include "cli/client/client.h"
-#include "runtime/process/process.h"
+#include "actors/shared/command/client.h"
 #include "runtime/base/arena.h"
+#include "runtime/process/process.h"
 
 enum { CONTROL_PLANE_WAIT_MS = 10 * 1000 };
 

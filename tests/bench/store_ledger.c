@@ -8,10 +8,10 @@
 // A line of the ledger is "KEY REVISION\n", written after the answer: what it has was acknowledged,
 // even if the line itself is torn by a copy. Each key is written once; its value follows from it.
 // A failed request is forgotten (its outcome is unknown) and the next key is tried.
-#include "cli/client/client.h"
-#include "cli/options/options.h"
+#include "actors/shared/command/client.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
+#include "runtime/io/options.h"
 #include "troupe/store.pb-c.h"
 #include <fcntl.h>
 #include <poll.h>

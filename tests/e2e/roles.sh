@@ -9,7 +9,7 @@ declare -A LEFT_OUT=( # role: why no lab gives it a fault of its own
     [upgrader]="only a witness has it, and it works only during an upgrade; see test_upgrade_witness"
 )
 
-# Prints the role of each actor_def_t: the rows of cli/troupe/topology/roles.c, and the actors that those start.
+# Prints the role of each actor_def_t: the rows of actors/machine/topology/roles.c, and the actors that those start.
 program_roles() {
     grep -rl --include='*.c' --exclude-dir=simulate 'actor_def_t' "$here"/{actors,runtime,cli/troupe} | xargs awk '
         match($0, /actor_def_t [a-z0-9_]+ = /) { inside = 1; role = substr($0, RSTART + 12, RLENGTH - 15); sub(/_actor$/, "", role) }

@@ -1,5 +1,5 @@
 // Audit policies of any text. One that is accepted gives each request a level.
-#include "actors/gateway/audit/audit_policy.h"
+#include "actors/apiserver/http/audit/audit_policy.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *at, size_t len) {
     static const char *const groups[] = {"system:authenticated", NULL};

@@ -1,6 +1,6 @@
 // An HTTP request to the gateway: "METHOD PATH\nCONTENT-TYPE\nACCEPT\nBODY". Queries give the rest
 // of the path to every parameter.
-#include "actors/gateway/rest/translate.h"
+#include "actors/apiserver/http/rest/translate.h"
 
 static const char *query_of(const void *arg, const char *name) {
     return strchr(arg, '?') ? strchr(arg, '?') + 1 : NULL;

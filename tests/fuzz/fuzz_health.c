@@ -1,7 +1,7 @@
 // Bytes of a client at a health port of the proxy. The first one chooses the port.
+#include "actors/shared/network/health.h"
 #include "fuzz/own_network.h"
 #include "runtime/base/text.h"
-#include "runtime/io/health.h"
 
 enum { SERVICE_PORT = 30000, OWN_PORT = 10256, TURNS = 8 };
 

@@ -1,6 +1,6 @@
 // A page that is read through a proxy. The first byte says how many bytes come at once, the second
 // one how the page is packed.
-#include "actors/gateway/proxy/html_page.h"
+#include "actors/apiserver/http/proxy/html_page.h"
 
 #define MARK '\1' // the proxy's path: it is nowhere else
 

@@ -1,7 +1,7 @@
 // Bytes of a client inside TLS. The first one chooses the protocol, and how many are given at once.
 // This file takes the place of tls.c: it has one connection, in memory.
-#include "actors/gateway/auth/users.h"
-#include "actors/gateway/rest/route.h"
+#include "actors/apiserver/http/auth/users.h"
+#include "actors/apiserver/http/rest/route.h"
 #include "runtime/net/http.h"
 #include "runtime/net/upgrade.h"
 

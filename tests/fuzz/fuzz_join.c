@@ -1,6 +1,6 @@
 // Any text as the token of a machine that joins, and as the body of its request.
 #include "actors/apiserver/auth/bootstrap_users.h"
-#include "actors/gateway/joining.h"
+#include "actors/apiserver/http/joining.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
 

@@ -1,7 +1,7 @@
 // Any text as each input of OpenID Connect: a configuration, a discovery document, a key set, a
 // token, and the claims of a signed token.
-#include "actors/gateway/auth/oidc_claims.h"
-#include "actors/gateway/auth/oidc_fetch.h"
+#include "actors/apiserver/http/auth/oidc_claims.h"
+#include "actors/apiserver/http/auth/oidc_fetch.h"
 
 static const char file[] =
     "{apiVersion: apiserver.config.k8s.io/v1, kind: AuthenticationConfiguration, jwt: [{issuer: "

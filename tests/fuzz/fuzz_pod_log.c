@@ -1,5 +1,5 @@
 // Any bytes as a container's log: what comes out does not depend on how the bytes came in.
-#include "actors/kubelet/runtime/logs.h"
+#include "actors/kubelet/logs/logs.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {

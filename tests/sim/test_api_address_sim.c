@@ -5,7 +5,7 @@
 //
 //     no master answers after one of a later term has taken the address
 //     within a second of a fault, clients reach another master, unless an election is tied
-#include "actors/gateway/address/address_lease.h"
+#include "actors/apiserver/http/address/address_lease.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "tests/support/leaks.h"
@@ -34,7 +34,7 @@ typedef struct {
     bool is_asking;
 } address_owner_t;
 
-// ---- in place of actors/gateway/address/virtual_address.c -----------------------------------------------
+// ---- in place of actors/apiserver/http/address/virtual_address.c -----------------------------------------------
 static void on_timer(actor_t *me, uint64_t tag) {
     address_owner_t *self = actor_state(me);
     // actor_beat would keep all masters in step, since they share a clock here.

@@ -1,5 +1,5 @@
 // ResourceClaims in a simulated cluster: the API server, the scheduler and the controllers.
-#include "runtime/api/devices/pod_claims.h"
+#include "actors/shared/devices/pod_claims.h"
 #include "runtime/api/helpers/pod.h"
 #include "tests/support/cluster.h"
 #include "tests/support/leaks.h"

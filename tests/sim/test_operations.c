@@ -1,7 +1,7 @@
 // Backups, moves, restores and upgrades, several at a time, under faults: no confirmed write is
 // lost, every operation ends, and nothing stays fenced, locked or stopped. volume_model.h stands
 // for the nodes' disks.
-#include "runtime/api/helpers/troupe/local_volume.h"
+#include "actors/shared/volumes/local_volume.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/canary.h"

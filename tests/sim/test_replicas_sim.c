@@ -303,7 +303,7 @@ static void write_record(sim_node_t *n, const Replicas__Record *record) {
     if (stamp > record->stamp) n->record.stamp = stamp;
 }
 
-// It follows actors/kubelet/host/replica_steps.c. With `is_cut_short` it ends in the middle.
+// It follows actors/kubelet/replicas/replica_steps.c. With `is_cut_short` it ends in the middle.
 static bool perform(replicas_world_t *w, sim_node_t *n, const replica_plan_t *order,
                     bool is_cut_short) {
     drbd_model_t *d = &n->drbd;

@@ -1,10 +1,10 @@
 // The faults and the comparison of `troupe dev explore`, for Troupe's own controllers and
 // scheduler. These do not pass the gateway, so they run in the simulator. TROUPE_SIM_SEEDS is the
 // largest number of runs with faults for each scenario; with 1000, each write gets each fault.
-#include "actors/apiserver/cache/keys.h"
-#include "actors/gateway/write_faults.h"
 #include "actors/kubelet/kubelet.h"
-#include "cli/troupe/explore/run_verdict.h"
+#include "actors/shared/chaos/write_faults.h"
+#include "actors/shared/store_keys/keys.h"
+#include "cli/dev/explore/run_verdict.h"
 #include "runtime/api/scheme.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"

@@ -1,6 +1,6 @@
 // The shared keys of three API servers are rotated while servers crash and pause, and while the
 // command is killed. Each master must accept at all times what any other one signs or encrypts.
-#include "cli/troupe/rotate/rotation_plan.h"
+#include "actors/steps/rotation/rotation_plan.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/log.h"
 #include "runtime/crypto/jwt.h"

@@ -1,5 +1,5 @@
 #include "tests/support/write_trap.h"
-#include "actors/gateway/write_faults.h"
+#include "actors/shared/chaos/write_faults.h"
 #include "runtime/api/message/msg.h"
 
 enum { HOLD_MS = 8000, CONFLICT_MS = 50, ROUND_MS = 10 };

@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-TABLE, PAGE = "cli/troupe/import/import_add_ons.c", "docs/add-ons.md"
+TABLE, PAGE = "actors/machine/import/import_add_ons.c", "docs/add-ons.md"
 SECTIONS = {"IMPORT_BUILT_IN": "Built in", "ADD_ON_READ": "Only read", "ADD_ON_RUN": "run"}
 NOT_RUN = "Not run"
 

@@ -16,7 +16,7 @@ PROGRAM_FOLDERS = ("actors/", "cli/", "runtime/", "store/")
 DATA_FOLDERS = ("tests/fuzz/corpus/", "tests/golden/", "tests/data/", "tests/recorded/")
 # The files directly in these folders define types that the subfolders use, and call the subfolders.
 # Circles among the subfolders are still refused.
-HUBS = ("runtime/api", "runtime/api/kinds", "actors/proxy")
+HUBS = ("runtime/api", "runtime/api/kinds", "actors/proxy", "actors/kubelet")
 INCLUDE = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 # A path of this project in a text: "actors/dns/lookups.c", "tests/e2e/lab.sh".
 PATH = re.compile(r"(?<![\w/.$}-])((?:actors|cli|runtime|store|tests|docs|scripts|proto|configs|cmake|packaging)"

@@ -9,7 +9,8 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-FOLDERS = ["actors/kubelet", "actors/proxy/ingress", "runtime/linux", "cli/troupe/compare"]
+FOLDERS = ["actors/kubelet", "actors/proxy/ingress", "runtime/linux", "actors/machine/compare",
+           "actors/steps/volume", "actors/shared/restic", "actors/shared/host"]
 TABLE = "tests/tidy/trusted_paths.txt"
 BY_PATH = """open fopen creat opendir scandir glob nftw fts_open stat lstat statfs statvfs access
     realpath readlink chmod chown lchown truncate utimes mkdir mkfifo mknod rmdir unlink remove rename

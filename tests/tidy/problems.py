@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-TABLE, PAGE = "runtime/problems/problem_rows.h", "docs/reference/problems.md"
+TABLE, PAGE = "actors/shared/problems/problem_rows.h", "docs/reference/problems.md"
 MARK = "<!-- The rest is made by tests/tidy/problems.py --write from the program's table. Do not edit. -->\n"
 TEXT = r'((?:\s*"(?:[^"\\]|\\.)*")+)'
 ROW = re.compile(rf'^// ---- ([^\n]*?) -+$|^PROBLEM_ROW\((\w+), "(\w+)", (\w+), "([^"]+)",{TEXT},{TEXT}\)', re.MULTILINE)

@@ -69,16 +69,18 @@ static bool below(const char *path, const char *folder) {
 
 // The layers inside runtime/: a file includes its own folder and the ones before it.
 static const char *const runtime_folders[] = {
-    "runtime/base",    "runtime/format",  "runtime/retry",  "runtime/api",
-    "runtime/io",      "runtime/confine", "runtime/crypto", "runtime/firewall",
-    "runtime/linux",   "runtime/bundle",  "runtime/net",    "runtime/eras",
-    "runtime/actor",   "runtime/process", "runtime/link",   "runtime/client",
-    "runtime/sim"};
+    "runtime/base",    "runtime/format", "runtime/api",    "runtime/io",   "runtime/confine",
+    "runtime/crypto",  "runtime/linux",  "runtime/net",    "runtime/eras", "runtime/actor",
+    "runtime/process", "runtime/link",   "runtime/client", "runtime/sim"};
 
 static size_t runtime_layer(const char *path) {
     size_t layer = 0;
     while (layer < LENGTH_OF(runtime_folders) && !below(path, runtime_folders[layer])) layer++;
     return layer; // a folder that is not listed is above all others
+}
+
+static bool is_common(const char *path) {
+    return below(path, "runtime") || below(path, "actors/shared");
 }
 
 // proto ← runtime ← store ← actors ← cli; actors do not include each other's files.
@@ -93,19 +95,17 @@ static void check_layer(const file_t *file, const char *included, text_t *compla
         ok = below(included, "runtime") && runtime_layer(included) <= runtime_layer(path);
     else if (below(path, "store"))
         ok = below(included, "runtime") || below(included, "store");
-    else if (below(path, "actors/simulate")) // it runs all the others
+    else if (below(path, "actors/simulate") || below(path, "actors/steps"))
         ok = !below(included, "cli");
+    else if (below(path, "actors/machine"))
+        ok = !below(included, "cli") && !below(included, "actors/steps");
     else if (below(path, "actors")) {
         const char *slash = strchr(path + strlen("actors/"), '/');
         size_t own_len = (size_t)(slash - path) + 1;
-        ok = below(included, "runtime") || strncmp(included, path, own_len) == 0 ||
+        ok = is_common(included) || strncmp(included, path, own_len) == 0 ||
              (below(path, "actors/store") && below(included, "store"));
     } else if (below(path, "cli/troupectl"))
-        ok = below(included, "runtime") || below(included, "cli/troupectl") ||
-             below(included, "cli/options") || below(included, "cli/client");
-    else if (below(path, "cli/options") || below(path, "cli/client"))
-        ok = below(included, "runtime") || below(included, "cli/options") ||
-             below(included, "cli/client");
+        ok = is_common(included) || below(included, "cli/troupectl");
     if (!ok) text_addf(complaints, "%s includes %s\n", path, included);
 }
 

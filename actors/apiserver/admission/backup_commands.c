@@ -1,7 +1,7 @@
 // backup_commands - the plugin BackupCommands. A backup runs the commands in a pod's annotations,
 // so the user who sets one on an existing pod needs the right to run commands in it. The creator of
 // a pod chooses its commands anyway.
-#include "runtime/api/helpers/troupe/backup_commands.h"
+#include "actors/shared/operations/backup_commands.h"
 #include "actors/apiserver/admission/plugins.h"
 
 static const char *find_new_key(const deciding_t *d) {

@@ -1,8 +1,8 @@
 #include "actors/apiserver/admission/bound_policy.h"
+#include "actors/shared/operations/command_lease.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/selector.h"
-#include "runtime/client/command_lease.h"
 
 typedef Admissionregistration__NamedRuleWithOperations named_rule_t;
 

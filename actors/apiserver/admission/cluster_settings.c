@@ -3,12 +3,12 @@
 // Only a valid new value changes a setting. A deletion, a missing key or a mistyped value would
 // turn a protection off, and tools that prune or replace objects cause these by accident.
 #include "actors/apiserver/admission/plugins.h"
+#include "actors/shared/liveness/allowances.h"
+#include "actors/shared/network/api_address.h"
 #include "runtime/actor/timeouts.h"
-#include "runtime/api/helpers/api_address.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/fill.h"
-#include "runtime/client/allowances.h"
 
 typedef struct {
     const char *namespace_name, *name;

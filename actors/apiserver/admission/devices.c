@@ -1,8 +1,8 @@
 // DeviceAdminAccess: only in namespaces with a label may claims ask for devices that others use.
 // DeviceStatusRights: the parts of a claim's status need rights of their own.
 #include "actors/apiserver/admission/plugins.h"
+#include "actors/shared/devices/pod_claims.h"
 #include "k8s/resource_v1.pb-c.h"
-#include "runtime/api/devices/pod_claims.h"
 #include "runtime/api/message/repeated.h"
 
 #define ADMIN_LABEL "resource.kubernetes.io/admin-access"

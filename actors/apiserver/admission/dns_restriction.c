@@ -4,9 +4,9 @@
 // It may create the Service kube-dns, and point its Endpoints at the Service's own address.
 // Webhooks and policies do not see these writes.
 #include "actors/apiserver/admission/plugins.h"
+#include "actors/shared/network/node_dns.h"
 #include "runtime/api/check.h"
 #include "runtime/base/text.h"
-#include "runtime/io/node_dns.h"
 
 #define DNS_NAME "kube-dns"
 

@@ -4,9 +4,9 @@
 // A user who may write the status of Services can claim any address anyway, and is not limited.
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/decision/cluster_ports.h"
+#include "actors/shared/network/api_address.h"
+#include "actors/shared/network/cluster_ranges.h"
 #include "k8s/networking_v1.pb-c.h"
-#include "runtime/api/helpers/api_address.h"
-#include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/network_settings.h"
 
 static bool has_same_addresses(const Core__ServiceSpec *spec, const Core__ServiceSpec *old) {

@@ -1,10 +1,10 @@
 // helm_writes - refuses or marks what a user without all rights writes for a Job of Helm.
 //
 // That Job has all rights. The role `edit`, or a Role with "*" in one namespace, must not lead to
-// them. runtime/api/helm/helm_inputs.h describes the mark.
+// them. actors/shared/helm/helm_inputs.h describes the mark.
 #include "actors/apiserver/admission/plugins.h"
+#include "actors/shared/helm/helm_inputs.h"
 #include "runtime/api/check.h"
-#include "runtime/api/helm/helm_inputs.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "troupe/custom.pb-c.h"
 

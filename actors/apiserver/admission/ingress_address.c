@@ -1,8 +1,8 @@
 // ingress_address - refuses source ranges on the Service of the setting ingressAddress. They could
 // have no effect, because HAProxy also serves each Ingress at the addresses of all nodes.
 #include "actors/apiserver/admission/plugins.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/api/kinds/core/service_ranges.h"
-#include "runtime/client/load_balancer.h"
 
 static bool has_ranges(arena_t *arena, const ProtobufCMessage *object) {
     const Core__Service *service = (const Core__Service *)object;

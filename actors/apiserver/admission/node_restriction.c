@@ -2,6 +2,7 @@
 // attract the pods of other nodes nor get more than the tokens that its own pods ask for.
 #include "actors/apiserver/admission/plugins.h"
 #include "actors/apiserver/auth/node_uses.h"
+#include "actors/shared/volumes/verdict.h"
 #include "k8s/certificates_v1.pb-c.h"
 #include "k8s/resource_v1.pb-c.h"
 #include "k8s/storage_v1.pb-c.h"
@@ -9,7 +10,6 @@
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/repeated.h"
-#include "runtime/api/replicas/verdict.h"
 #include "runtime/crypto/pkcs10.h"
 
 #define MIRROR_ANNOTATION "kubernetes.io/config.mirror"

@@ -2,7 +2,7 @@
 // than allowed. What it uses is added to the quota's status in the transaction that creates it, so
 // that two requests cannot use the same rest.
 #include "actors/apiserver/admission/plugins.h"
-#include "runtime/api/devices/device_usage.h"
+#include "actors/shared/devices/device_usage.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/resources.h"
 #include "runtime/api/helpers/usage.h"

@@ -1,10 +1,10 @@
-// verdicts - guards the verdicts of replicated volumes (runtime/api/replicas/verdict.h).
+// verdicts - guards the verdicts of replicated volumes (actors/shared/volumes/verdict.h).
 //
 // An exported volume that is applied again has an old verdict, or none. It keeps the stored one, as
 // an object keeps its status. After a restore, the only change that passes is the start of a doubt.
 // The update that cordons a Node gets a warning about the copies there.
 #include "actors/apiserver/admission/plugins.h"
-#include "runtime/api/replicas/verdict.h"
+#include "actors/shared/volumes/verdict.h"
 #include "runtime/base/budget.h"
 
 enum { NAMED_CLAIMS_MAX = 10 };

@@ -1,7 +1,7 @@
 #include "actors/apiserver/auth/ingress_rights.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
+#include "actors/shared/routing/ingress_class.h"
 #include "runtime/api/helpers/network_settings.h"
-#include "runtime/api/ingress/ingress_class.h"
-#include "runtime/gateway_api/gateway_api_kinds.h"
 
 static const void *find(arena_t *arena, const cache_t *cache, const kind_t *k, const char *path) {
     const cached_t *cached = cache_get(cache, k, path);

@@ -1,9 +1,9 @@
 #include "actors/apiserver/auth/node_uses.h"
-#include "runtime/api/devices/pod_claims.h"
+#include "actors/shared/devices/pod_claims.h"
+#include "actors/shared/volumes/verdict.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/packed.h"
-#include "runtime/api/replicas/verdict.h"
 #include "runtime/base/text.h"
 
 #define SECRETS    "secrets"

@@ -2,13 +2,13 @@
 #include "actors/apiserver/auth/ingress_rights.h"
 #include "actors/apiserver/auth/node_rights.h"
 #include "actors/apiserver/auth/rule_words.h"
+#include "actors/shared/network/api_address.h"
+#include "actors/shared/network/proxy_roles.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
+#include "actors/shared/routing/ingress_plan.h"
 #include "runtime/actor/timeouts.h"
-#include "runtime/api/helpers/api_address.h"
 #include "runtime/api/helpers/network_settings.h"
-#include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/base/text.h"
-#include "runtime/gateway_api/gateway_api_kinds.h"
-#include "runtime/io/proxy_roles.h"
 
 // ---- the rules of the cluster's own parts -------------------------------------------------------
 #define AUTHENTICATION "authentication.k8s.io"

@@ -7,9 +7,9 @@
 // first later change says `was` there.
 #include "actors/apiserver/cache/cache.h"
 #include "actors/apiserver/cache/conversion.h"
-#include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/cache/node_routing.h"
 #include "actors/apiserver/cache/pod_routing.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/api/custom_check.h"
 #include "runtime/api/message/packed.h"
 #include "runtime/base/budget.h"

@@ -1,5 +1,5 @@
 #include "actors/apiserver/cache/node_routing.h"
-#include "runtime/api/helpers/tunnel_offer.h"
+#include "actors/shared/network/tunnel_offer.h"
 #include "runtime/api/kinds.h"
 
 #define ZONE_LABEL "topology.kubernetes.io/zone"

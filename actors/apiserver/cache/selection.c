@@ -1,6 +1,6 @@
 #include "actors/apiserver/cache/selection.h"
 #include "actors/apiserver/cache/conversion.h"
-#include "actors/apiserver/cache/keys.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/selector_clause.h"
 

@@ -1,5 +1,5 @@
 #include "actors/apiserver/cache/watchers.h"
-#include "actors/apiserver/cache/keys.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/base/canary.h"
 
 typedef VEC(watcher_t *) watcher_list_t;

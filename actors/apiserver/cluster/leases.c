@@ -1,9 +1,9 @@
 #include "actors/apiserver/cluster/leases.h"
 #include "actors/apiserver/cluster/cluster.h"
+#include "actors/shared/liveness/own_lease.h"
+#include "actors/shared/network/api_address.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/actor/timeouts.h"
-#include "runtime/api/helpers/api_address.h"
-#include "runtime/client/own_lease.h"
 
 #define NODE_LEASES    "kube-node-lease/"
 #define GATEWAY_LEASES "kube-system/" GATEWAY_LEASE_PREFIX

@@ -1,5 +1,5 @@
 // leases - keeps the renewals of the Leases of kubelets and gateways in memory
-// (runtime/client/own_lease.h), and stores the newest one when it is needed:
+// (actors/shared/liveness/own_lease.h), and stores the newest one when it is needed:
 //
 //     a client gets or lists the Lease      before the answer
 //     a client watches it                   at once, each time

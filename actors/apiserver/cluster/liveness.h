@@ -22,7 +22,7 @@ typedef struct {
     uint64_t incarnation;
     int64_t heard_ms;
     int64_t excused_ms;   // by a late check; once after each report, as a store may always be slow
-    int64_t allowance_ms; // replaces a shorter timeout (runtime/client/allowances.h)
+    int64_t allowance_ms; // replaces a shorter timeout (actors/shared/liveness/allowances.h)
     int64_t lone_timeout_ms; // the same, but the node reports less often
 } node_life_t;
 

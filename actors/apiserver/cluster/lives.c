@@ -1,8 +1,8 @@
 // lives - receives the nodes' reports, and tells other API servers and the node controller: the
 // shell of liveness.c.
 #include "actors/apiserver/cluster/cluster.h"
+#include "actors/shared/liveness/allowances.h"
 #include "runtime/actor/timeouts.h"
-#include "runtime/client/allowances.h"
 #include "troupe/pauses.pb-c.h"
 
 enum { CHECK_RETRY_MS = 100 };

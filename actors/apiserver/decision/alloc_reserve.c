@@ -1,5 +1,5 @@
 #include "actors/apiserver/decision/alloc_reserve.h"
-#include "actors/apiserver/cache/keys.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/api/shares.h"
 
 enum { RESERVE_DIVISOR = 32, COUNTED_BITS_MAX = 24 };

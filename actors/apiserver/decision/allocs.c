@@ -1,7 +1,7 @@
 #include "actors/apiserver/decision/allocs.h"
-#include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/decision/alloc_reserve.h"
 #include "actors/apiserver/decision/service_families.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/base/str_list.h"
 
 // ---- what is held -------------------------------------------------------------------------------

@@ -1,8 +1,8 @@
 #include "actors/apiserver/decision/cluster_ports.h"
+#include "actors/shared/network/api_address.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "k8s/coordination_v1.pb-c.h"
-#include "runtime/api/helpers/api_address.h"
 #include "runtime/api/helpers/network_settings.h"
-#include "runtime/client/load_balancer.h"
 
 enum { SSH_PORT = 22 };
 static const int32_t default_ports[] = {6440, 6441, 6443, 8472, 10250, 51820};

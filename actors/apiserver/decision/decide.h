@@ -6,8 +6,8 @@
 // beginning with the answers (world->answers). The same input gives the same bytes, so the request
 // arrives at that stage again and goes on.
 #pragma once
-#include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/decision/request.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/api/apply/managed.h"
 #include "runtime/api/custom.h"
 

@@ -1,6 +1,6 @@
 // transaction - a decision as a transaction of the store, and as text.
 #include "actors/apiserver/decision/addresses.h"
-#include "runtime/api/helpers/troupe/deleted.h"
+#include "actors/shared/restore/deleted.h"
 
 static ProtobufCBinaryData binary(const char *text) {
     return (ProtobufCBinaryData){strlen(text), (uint8_t *)text};

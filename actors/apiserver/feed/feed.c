@@ -16,7 +16,7 @@
 #include "actors/apiserver/feed/definitions.h"
 #include "actors/apiserver/startup/startup.h"
 #include "actors/apiserver/verbs/verbs.h"
-#include "runtime/retry/backoff.h"
+#include "runtime/base/backoff.h"
 
 enum { FEED_KEY_RETRY_MS = 5 * 1000 };
 enum { FEED_STALE_MS = 3 * 1000 }; // longer than an election

@@ -1,7 +1,7 @@
 #include "actors/apiserver/operator/lasting.h"
 #include "actors/apiserver/server/server.h"
+#include "actors/shared/chaos/pod_holdings.h"
 #include "runtime/actor/faults.h"
-#include "runtime/api/helpers/troupe/pod_holdings.h"
 
 #define SYSTEM "system/"
 

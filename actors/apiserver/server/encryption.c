@@ -1,5 +1,5 @@
 #include "actors/apiserver/server/server.h"
-#include "runtime/api/helpers/troupe/deleted.h"
+#include "actors/shared/restore/deleted.h"
 
 static bool is_secret(ProtobufCBinaryData key) {
     return key.len > sizeof KEYS_SECRETS - 1 &&

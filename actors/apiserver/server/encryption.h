@@ -7,8 +7,8 @@
 // older key, or not encrypted, is written again: after each start, and when the keyring gets a new
 // active key.
 #pragma once
-#include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/server/args.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/actor/kit.h"
 #include "runtime/base/map.h"
 #include "runtime/crypto/sealed.h"

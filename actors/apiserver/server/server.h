@@ -1,15 +1,15 @@
 // server - the state that the modules of the API server share, and the services that all of them
 // may use. State that only one module uses is in its own file (module.h). Private.
 #pragma once
+#include "actors/apiserver/cache/revision_ages.h"
+#include "actors/apiserver/cache/watchers.h"
+#include "actors/apiserver/decision/request.h"
 #include "actors/apiserver/server/args.h"
+#include "actors/apiserver/server/encryption.h"
 #include "actors/apiserver/server/gates.h"
 #include "actors/apiserver/server/jobs.h"
-#include "actors/apiserver/cache/keys.h"
 #include "actors/apiserver/server/modules.h"
-#include "actors/apiserver/decision/request.h"
-#include "actors/apiserver/cache/revision_ages.h"
-#include "actors/apiserver/server/encryption.h"
-#include "actors/apiserver/cache/watchers.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/base/log.h"
 #include "runtime/client/api_client.h"
 

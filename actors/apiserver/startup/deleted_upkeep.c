@@ -6,7 +6,7 @@
 // Each API server does this 24 times in undeletePeriod, and after it has written 8 MiB of copies.
 // Without a surplus it only reads.
 #include "actors/apiserver/startup/startup.h"
-#include "runtime/api/helpers/troupe/deleted.h"
+#include "actors/shared/restore/deleted.h"
 #include "runtime/api/message/repeated.h"
 
 enum {

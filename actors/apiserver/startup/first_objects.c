@@ -2,10 +2,10 @@
 // cluster's own pods, the range of cluster addresses, the `kubernetes` service, flow control and
 // local APIServices.
 #include "actors/apiserver/startup/startup.h"
+#include "actors/shared/network/cluster_ranges.h"
 #include "k8s/networking_v1.pb-c.h"
 #include "k8s/scheduling_v1.pb-c.h"
 #include "runtime/api/codec/codec.h"
-#include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/api/helpers/flowcontrol.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/packed.h"

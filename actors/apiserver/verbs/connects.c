@@ -3,7 +3,8 @@
 #include "actors/apiserver/write/stages.h"
 
 // Webhooks are reached through such connections, too: they cannot be asked about their own.
-// Requests to other API servers (actors/gateway/aggregator.c) are no connections to a service.
+// Requests to other API servers (actors/apiserver/http/aggregator.c) are no connections to a
+// service.
 static bool is_exempt(const identity_t *who) {
     bool is_passed_on = streq(who->role, "gateway") && streq(who->user, "system:aggregator") &&
                         identity_is_in(who, GROUP_MASTERS);

@@ -2,7 +2,7 @@
 //
 // No cache has them, so each request is one transaction of the store.
 #include "actors/apiserver/verbs/verbs.h"
-#include "runtime/api/helpers/troupe/deleted.h"
+#include "actors/shared/restore/deleted.h"
 #include "runtime/api/message/repeated.h"
 #include "troupe/deleted.pb-c.h"
 

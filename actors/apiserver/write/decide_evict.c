@@ -8,10 +8,10 @@
 // One transaction takes from the budget and sets DisruptionTarget. A second one deletes the pod.
 #include "actors/apiserver/admission/bodies.h"
 #include "actors/apiserver/write/stages.h"
+#include "actors/shared/volumes/verdict.h"
 #include "k8s/policy_v1.pb-c.h"
 #include "runtime/api/helpers/budget.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/api/replicas/verdict.h"
 
 enum { DISRUPTED_MAX = 2000, RETRY_AFTER_S = 10 };
 

@@ -1,5 +1,5 @@
 #include "actors/controllers/devices/claim_keys.h"
-#include "runtime/api/devices/pod_claims.h"
+#include "actors/shared/devices/pod_claims.h"
 
 static void touch_claim(controller_t *c, const char *ns, const char *name) {
     if (!is_empty(name)) controller_touch(c, arena_printf(controller_arena(c), "%s/%s", ns, name));

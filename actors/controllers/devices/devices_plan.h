@@ -1,7 +1,7 @@
 // devices_plan - decides about ResourceClaims: which to generate for a pod, when to free their
 // devices, and when a taint of a device evicts its pods. Pure.
 #pragma once
-#include "runtime/api/devices/pod_claims.h"
+#include "actors/shared/devices/pod_claims.h"
 
 // ---- claims of a pod ----------------------------------------------------------------------------
 // Returns whether the pod will never use its devices again.

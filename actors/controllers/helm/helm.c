@@ -9,7 +9,7 @@
 #include "actors/controllers/helm/helm_revision.h"
 #include "actors/controllers/jobs/job_pods.h"
 #include "actors/controllers/rows.h"
-#include "runtime/api/helm/helm_inputs.h"
+#include "actors/shared/helm/helm_inputs.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"

@@ -1,6 +1,6 @@
 #include "actors/controllers/helm/helm_job.h"
 #include "actors/controllers/helm/helm_release.h"
-#include "runtime/api/helm/helm_inputs.h"
+#include "actors/shared/helm/helm_inputs.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/format/base64.h"
 #include <strings.h>

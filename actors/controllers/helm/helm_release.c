@@ -1,5 +1,5 @@
 #include "actors/controllers/helm/helm_release.h"
-#include "runtime/api/helm/helm_inputs.h"
+#include "actors/shared/helm/helm_inputs.h"
 
 const kind_t *helm_release_kind(const node_t *spec) {
     const char *driver = node_get_str(spec, "driver");

@@ -1,7 +1,7 @@
 #include "actors/controllers/common/owned.h"
 #include "actors/controllers/controller.h"
 #include "actors/controllers/jobs/job_inner.h"
-#include "runtime/retry/backoff.h"
+#include "runtime/base/backoff.h"
 
 static const backoff_t pod_backoff = {.first_ms = 10000, .max_ms = 10 * 60 * 1000};
 

@@ -1,11 +1,11 @@
 #include "actors/controllers/network/balancer_plan.h"
 #include "actors/controllers/network/balancer_wishes.h"
 #include "actors/controllers/network/endpoints_plan.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
 #include "runtime/api/kinds/core/service_ranges.h"
 #include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
-#include "runtime/gateway_api/gateway_api_kinds.h"
 
 typedef struct {
     const balancer_view_t *view;

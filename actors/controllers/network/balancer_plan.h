@@ -5,9 +5,9 @@
 // ports and addresses go to the oldest service that asks for them. If a pool is too small for
 // all, its free addresses go to the namespaces below their share (shares.h).
 #pragma once
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/helpers/network_settings.h"
-#include "runtime/client/load_balancer.h"
 
 enum { BALANCER_NODE_ADDRESSES_MAX = 64 }; // in the status of a service
 

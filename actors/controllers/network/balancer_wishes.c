@@ -1,7 +1,7 @@
 #include "actors/controllers/network/balancer_wishes.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/fill.h"
-#include "runtime/client/load_balancer.h"
 
 enum { ADDRESSES_MAX_BYTES = 100 }; // one of each family
 

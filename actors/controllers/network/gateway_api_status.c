@@ -1,11 +1,11 @@
 #include "actors/controllers/network/gateway_api_status.h"
 #include "actors/controllers/common/adoption.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/api/check.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
-#include "runtime/client/load_balancer.h"
 
 #define HASH_KEY  "troupe.io/gateway-hash"
 // The status of a Gateway or a ListenerSet has no field for its controller, so a message names it.

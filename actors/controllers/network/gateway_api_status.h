@@ -3,7 +3,7 @@
 // Each function returns NULL if the object is as wanted. Conditions and entries of other
 // controllers stay. `now` is a time as in RFC 3339.
 #pragma once
-#include "runtime/gateway_api/gateway_api_plan.h"
+#include "actors/shared/routing/gateway_api/gateway_api_plan.h"
 
 const char *gateway_api_status_of_class(arena_t *arena, const gateway_api_result_t *class,
                                         const char *now);

@@ -1,10 +1,10 @@
 // gateways - the endpoints of Service default/kubernetes: the gateways whose Lease is renewed.
 // There is one key, the name of the service.
 #include "actors/controllers/rows.h"
+#include "actors/shared/liveness/own_lease.h"
+#include "actors/shared/network/api_address.h"
 #include "k8s/coordination_v1.pb-c.h"
-#include "runtime/api/helpers/api_address.h"
 #include "runtime/base/str_list.h"
-#include "runtime/client/own_lease.h"
 #include "runtime/format/ip.h"
 
 #define SERVICE "kubernetes"

@@ -2,7 +2,7 @@
 #include "actors/controllers/controller.h"
 #include "actors/controllers/nodes/nodeipam_plan.h"
 #include "actors/controllers/rows.h"
-#include "runtime/api/helpers/cluster_ranges.h"
+#include "actors/shared/network/cluster_ranges.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/base/log.h"

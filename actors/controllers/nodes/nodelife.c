@@ -19,10 +19,10 @@
 #include "actors/controllers/common/pod_disruption.h"
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
+#include "actors/shared/liveness/allowances.h"
 #include "k8s/coordination_v1.pb-c.h"
 #include "runtime/actor/timeouts.h"
 #include "runtime/base/log.h"
-#include "runtime/client/allowances.h"
 #include "runtime/format/json_writer.h"
 
 enum { NODES, PODS, LEASES, CONFIGMAPS };

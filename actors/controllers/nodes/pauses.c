@@ -1,13 +1,13 @@
-// pauses - stores the allowances of machines that have paused (runtime/client/allowances.h). There
-// is one key: the ConfigMap of the timeouts.
+// pauses - stores the allowances of machines that have paused
+// (actors/shared/liveness/allowances.h). There is one key: the ConfigMap of the timeouts.
 //
 // Only machines that have a Machine object get one, since only those follow the ConfigMap. The
 // machines of `troupe dev` get none: a developer stops them on purpose.
 #include "actors/controllers/rows.h"
+#include "actors/shared/liveness/allowances.h"
 #include "runtime/actor/timeouts.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/message/fill.h"
-#include "runtime/client/allowances.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/linux/dev_machine.h"
 

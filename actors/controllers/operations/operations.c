@@ -3,9 +3,9 @@
 #include "actors/controllers/operations/request_call.h"
 #include "actors/controllers/operations/step_call.h"
 #include "actors/controllers/rows.h"
+#include "actors/shared/operations/command_lease.h"
 #include "runtime/actor/link_cluster.h"
 #include "runtime/base/str_list.h"
-#include "runtime/client/command_lease.h"
 #include "runtime/client/records.h"
 
 enum { REQUEST_POLL_MS = 250 };

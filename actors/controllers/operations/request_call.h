@@ -1,7 +1,7 @@
 // request_call - sends what a restore_client_t wants, and keeps the answers for its next run.
 #pragma once
 #include "actors/controllers/controller.h"
-#include "actors/controllers/restore/restore_client.h"
+#include "actors/shared/restore/restore_client.h"
 
 // `answers` begins zeroed. Inside sync.
 void request_call_perform(map_t *answers, controller_t *c, const restore_client_t *client);

@@ -1,5 +1,5 @@
 #include "actors/controllers/operations/step_call.h"
-#include "runtime/api/helpers/troupe/local_volume.h"
+#include "actors/shared/volumes/local_volume.h"
 #include "runtime/format/human_bytes.h"
 
 enum {

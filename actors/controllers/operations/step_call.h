@@ -6,7 +6,7 @@
 // a step with a receiver pass through here, so both nodes only need their links to the masters.
 #pragma once
 #include "actors/controllers/controller.h"
-#include "actors/controllers/operations/operation_plan.h"
+#include "actors/shared/operations/operation_plan.h"
 
 typedef struct {
     uint64_t id, ask;    // 0: no stream is open

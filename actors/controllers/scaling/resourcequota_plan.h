@@ -1,7 +1,7 @@
 // resourcequota_plan - the status of a ResourceQuota: its limits, and what the objects of its
 // namespace use of each. Pure.
 #pragma once
-#include "runtime/api/devices/device_usage.h"
+#include "actors/shared/devices/device_usage.h"
 #include "runtime/api/helpers/usage.h"
 #include "runtime/client/record.h"
 

@@ -1,7 +1,7 @@
 #include "actors/controllers/storage/claims_plan.h"
+#include "actors/shared/volumes/verdict.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/repeated.h"
-#include "runtime/api/replicas/verdict.h"
 #include "runtime/base/text.h"
 
 #define PROTECTION "kubernetes.io/pvc-protection"

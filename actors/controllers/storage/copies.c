@@ -8,10 +8,10 @@
 #include "actors/controllers/rows.h"
 #include "actors/controllers/storage/copies_plan.h"
 #include "actors/controllers/storage/copies_pods.h"
+#include "actors/shared/volumes/verdict_text.h"
 #include "runtime/api/message/repeated.h"
-#include "runtime/api/replicas/verdict_text.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/hash.h"
-#include "runtime/retry/backoff.h"
 
 enum {
     REVISIT_MS = 60 * 1000, // for the age of the verdict, and for lost copies

@@ -4,7 +4,7 @@
 // The controller never makes a copy the primary, except at the end of a doubt. It only asks, and
 // the node of the second copy writes that itself (actors/kubelet/replicas/replica_plan.h).
 #pragma once
-#include "runtime/api/replicas/verdict.h"
+#include "actors/shared/volumes/verdict.h"
 
 enum { COPIES_REPLACE_MS = 10 * 60 * 1000 };
 

@@ -1,6 +1,6 @@
 // copies_pods - says what the pods of a replicated volume ask of its two nodes. Pure.
 #pragma once
-#include "runtime/api/replicas/verdict.h"
+#include "actors/shared/volumes/verdict.h"
 
 enum { COPIES_FAILOVER_MS = 5000, COPIES_NEVER = -1 };
 

@@ -3,8 +3,8 @@
 #include "actors/controllers/rows.h"
 #include "actors/controllers/storage/claims_plan.h"
 #include "actors/controllers/storage/volumes_plan.h"
+#include "actors/shared/volumes/verdict.h"
 #include "runtime/api/message/conditions.h"
-#include "runtime/api/replicas/verdict.h"
 #include "runtime/base/hash.h"
 
 static size_t index_by_volume_class(const ProtobufCMessage *object, const char *ret_keys[]);

@@ -6,7 +6,7 @@
 #include "actors/controllers/workloads/history.h"
 #include "actors/controllers/workloads/set_pods.h"
 #include "runtime/api/message/repeated.h"
-#include "runtime/retry/backoff.h"
+#include "runtime/base/backoff.h"
 
 enum { SETS, PODS, REVISIONS, NODES };
 static const follow_t follows[] = {

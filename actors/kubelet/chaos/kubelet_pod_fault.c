@@ -5,8 +5,8 @@
 //
 // The script leaves a helper process that ends the fault. If that helper is killed or late, the
 // kubelet ends the fault itself, in the sandbox that ID.sandbox names.
-#include "actors/kubelet/agent/kubelet_stream.h"
 #include "actors/kubelet/chaos/fault_script.h"
+#include "actors/kubelet/streams/kubelet_stream.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/api/message/msg.h"

@@ -1,10 +1,10 @@
 // cri_daemon - starts or adopts the process of containerd, and starts it again when it exits.
 #include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/cri/unrecorded_runs.h"
-#include "actors/kubelet/runtime/cni_cache.h"
+#include "actors/kubelet/network/cni_cache.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
 #include "runtime/io/disk_reserve.h"
-#include "runtime/retry/backoff.h"
 #include <signal.h>
 #include <sys/epoll.h>
 #include <sys/pidfd.h>

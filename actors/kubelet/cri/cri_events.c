@@ -2,7 +2,7 @@
 // containers.
 #include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/cri/unrecorded_runs.h"
-#include "actors/kubelet/runtime/logs.h"
+#include "actors/kubelet/logs/logs.h"
 #include "cri/containerd_events.pb-c.h"
 #include "cri/containerd_subscribe.pb-c.h"
 #include "cri/cri.pb-c.h"

@@ -1,13 +1,13 @@
 // cri_health - polls the state of containerd, and has it repaired or replaced when it is not sound.
 #include "actors/kubelet/cri/cri_state.h"
-#include "actors/kubelet/runtime/cni_cache.h"
-#include "actors/kubelet/runtime/cni_plugin.h"
+#include "actors/kubelet/network/cni_cache.h"
+#include "actors/kubelet/network/cni_plugin.h"
+#include "actors/shared/host/needed_disks.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include "runtime/io/needed_disks.h"
-#include "runtime/retry/backoff.h"
 #include <signal.h>
 #include <sys/pidfd.h>
 

@@ -1,6 +1,6 @@
 // cri_probes - runs the network probes of all pods, with a share for each namespace.
 #include "actors/kubelet/cri/cri_state.h"
-#include "actors/kubelet/runtime/probe.h"
+#include "actors/kubelet/cri/probe.h"
 
 enum { PROBES_MAX = 2048, PROBES_RESERVE = 128 };
 // A timeout runs in parts. A part that ends late does not count, because the thread was busy with

@@ -2,12 +2,12 @@
 //
 // A call without the group only gets a shim of its own. So no call waits for the list of groups.
 #include "actors/kubelet/cri/cri_state.h"
-#include "actors/kubelet/pod/pod_annotations.h"
-#include "actors/kubelet/shims/pod_shim.h"
+#include "actors/kubelet/pod/plan/pod_annotations.h"
+#include "actors/kubelet/pod/plan/pod_shim.h"
+#include "actors/shared/bundle/bundle.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
-#include "runtime/bundle/bundle.h"
 #include "runtime/linux/dev_machine.h"
 #include "runtime/linux/program.h"
 #include <elf.h>

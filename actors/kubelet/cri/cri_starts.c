@@ -3,9 +3,9 @@
 // Starts have a connection of their own, which outlives this actor (start_keeper.h). A container
 // that may have run (unrecorded_runs.h) is not started, and is reported as ended.
 #include "actors/kubelet/cri/cri_state.h"
+#include "actors/kubelet/cri/start_keeper.h"
 #include "actors/kubelet/cri/unrecorded_runs.h"
-#include "actors/kubelet/plan/pod_plan.h"
-#include "actors/kubelet/shims/start_keeper.h"
+#include "actors/kubelet/pod/plan/pod_plan.h"
 #include "cri/cri.pb-c.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/log.h"

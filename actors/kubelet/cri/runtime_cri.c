@@ -1,8 +1,8 @@
 // runtime_cri - the actor runtime/NODE on a real machine: its messages, timers and descriptors.
 // cri_state.h names the files that handle them.
 #include "actors/kubelet/cri/cri_state.h"
-#include "actors/kubelet/runtime/cni_plugin.h"
-#include "actors/kubelet/runtime/crun_launcher.h"
+#include "actors/kubelet/cri/crun_launcher.h"
+#include "actors/kubelet/network/cni_plugin.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_snapshots.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"

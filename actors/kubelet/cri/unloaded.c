@@ -1,6 +1,6 @@
 #include "actors/kubelet/cri/unloaded.h"
 #include "actors/kubelet/cri/unrecorded_runs.h"
-#include "actors/kubelet/plan/pod_plan.h"
+#include "actors/kubelet/pod/plan/pod_plan.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_tasks.pb-c.h"
 #include "runtime/api/message/msg.h"

@@ -1,6 +1,6 @@
 #include "actors/kubelet/cri/unrecorded_runs.h"
-#include "actors/kubelet/plan/pod_plan.h"
-#include "actors/kubelet/runtime/containerd.h"
+#include "actors/kubelet/cri/containerd.h"
+#include "actors/kubelet/pod/plan/pod_plan.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/own_process.h"

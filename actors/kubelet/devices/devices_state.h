@@ -5,10 +5,10 @@
 //                               ▼
 //                      DATA/devices.state, written by host/NODE (devices_module.c)
 #pragma once
-#include "actors/kubelet/agent/kubelet_state.h"
-#include "actors/kubelet/plan/pod_devices.h"
+#include "actors/kubelet/kubelet_state.h"
 #include "actors/kubelet/plugins/plugin_registry.h"
 #include "actors/kubelet/plugins/plugin_server.h"
+#include "actors/kubelet/pod/plan/pod_devices.h"
 
 enum {
     DEVICES_CALL_TIMEOUT_MS = 45 * 1000,

@@ -1,7 +1,7 @@
 // pod_claim_steps - reads the ResourceClaims of a pod, and has their drivers prepare and unprepare
 // them.
 #include "actors/kubelet/devices/devices_state.h"
-#include "runtime/api/devices/pod_claims.h"
+#include "actors/shared/devices/pod_claims.h"
 #include "runtime/api/message/repeated.h"
 
 // ---- reading claims -----------------------------------------------------------------------------

@@ -1,6 +1,6 @@
 // pod_plugin_steps - assigns the devices of device plugins to the containers of a pod.
 #include "actors/kubelet/devices/devices_state.h"
-#include "runtime/api/devices/pod_claims.h"
+#include "actors/shared/devices/pod_claims.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/values/quantity.h"

@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/image_volume.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/program.h"

@@ -3,7 +3,7 @@
 #include "actors/kubelet/host/image_volume.h"
 #include "actors/kubelet/host/volume_group.h"
 #include "actors/kubelet/logs/log_files.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/stats/cgroup_counts.h"
 #include "actors/kubelet/volumes/lost_paths.h"
 #include "actors/kubelet/volumes/user_disk.h"

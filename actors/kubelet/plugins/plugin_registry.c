@@ -1,9 +1,9 @@
 #include "actors/kubelet/plugins/plugin_registry.h"
 #include "plugins/registration.pb-c.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/io/beneath.h"
-#include "runtime/retry/backoff.h"
 #include <dirent.h>
 #include <errno.h>
 #include <sys/epoll.h>

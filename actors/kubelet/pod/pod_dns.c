@@ -2,13 +2,13 @@
 //
 // A pod keeps its resolv.conf for life. So the node records the last address in a file, for static
 // pods without an API server, and for the minute after a deletion of that Service.
-#include "actors/kubelet/plan/pod_resolver.h"
-#include "actors/kubelet/plan/pod_storage.h"
+#include "actors/kubelet/pod/plan/pod_resolver.h"
+#include "actors/kubelet/pod/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
+#include "actors/shared/host/needed_disks.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/format/ip.h"
-#include "runtime/io/needed_disks.h"
 
 static const char *record_path(actor_t *me) {
     const pod_t *self = actor_state(me);

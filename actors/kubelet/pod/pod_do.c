@@ -1,14 +1,14 @@
 // The pod actor's hands: each action of the plan becomes a question to the runtime.
-#include "actors/kubelet/plan/pod_build.h"
-#include "actors/kubelet/plan/pod_mount_options.h"
-#include "actors/kubelet/plan/pod_resolver.h"
-#include "actors/kubelet/pod/pod_annotations.h"
+#include "actors/kubelet/pod/plan/pod_annotations.h"
+#include "actors/kubelet/pod/plan/pod_build.h"
+#include "actors/kubelet/pod/plan/pod_mount_options.h"
+#include "actors/kubelet/pod/plan/pod_resolver.h"
+#include "actors/kubelet/pod/plan/pod_shim.h"
 #include "actors/kubelet/pod/pod_state.h"
-#include "actors/kubelet/shims/pod_shim.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
-#include "runtime/retry/backoff.h"
 #include <stdarg.h>
 
 static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = POD_RETRY_MAX_MS};

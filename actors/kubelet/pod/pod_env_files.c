@@ -1,8 +1,8 @@
 // pod_env_files - reads the values of a container's fileKeyRefs before it is created.
 //
 // The host reads one file at a time, and only the values are kept.
-#include "actors/kubelet/plan/env_file.h"
-#include "actors/kubelet/plan/pod_env.h"
+#include "actors/kubelet/pod/plan/env_file.h"
+#include "actors/kubelet/pod/plan/pod_env.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/repeated.h"
 

@@ -4,7 +4,7 @@
 //     timer ─► ListContainerStats (writable layers) ─► HostMeasure (folders) ─► timer, or Evicted
 //
 // A pod without such limits is never measured. One with millions of files is measured less often.
-#include "actors/kubelet/plan/pod_storage.h"
+#include "actors/kubelet/pod/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
 

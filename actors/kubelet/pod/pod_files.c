@@ -1,7 +1,7 @@
 // pod_files - keeps the files of volumes up to date that are made from ConfigMaps, Secrets, tokens
 // and the pod itself: the objects are fetched again now and then, and files that differ are
 // written.
-#include "actors/kubelet/plan/pod_build.h"
+#include "actors/kubelet/pod/plan/pod_build.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/hash.h"

@@ -1,7 +1,7 @@
 // pod_grants - asks the kubelet for the pod's devices, before a sandbox or a container is created.
-#include "actors/kubelet/plan/pod_devices.h"
+#include "actors/kubelet/pod/plan/pod_devices.h"
 #include "actors/kubelet/pod/pod_state.h"
-#include "runtime/retry/backoff.h"
+#include "runtime/base/backoff.h"
 
 static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = 10 * 1000};
 

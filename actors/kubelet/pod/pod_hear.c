@@ -1,15 +1,15 @@
 // The pod actor's ears: what each answer changes in the view.
-#include "actors/kubelet/plan/pod_resolver.h"
+#include "actors/kubelet/logs/logs.h"
+#include "actors/kubelet/pod/plan/pod_resolver.h"
 #include "actors/kubelet/pod/pod_state.h"
-#include "actors/kubelet/runtime/logs.h"
 #include "runtime/api/kinds/podspec/restart_rules.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/utf8.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/duration.h"
 #include "runtime/format/ip.h"
-#include "runtime/retry/backoff.h"
 #include "troupe/api.pb-c.h"
 
 static const backoff_t crash_backoff = {.first_ms = CRASH_DELAY_FIRST_MS,

@@ -8,12 +8,12 @@
 // A stand-in is an image that comes with Troupe (registry.h). After a failed pull, the `id` of an
 // operation holds the error. That of OP_PULL is set if it pulls a stand-in.
 #include "actors/kubelet/images/image_access.h"
+#include "actors/kubelet/images/registry.h"
+#include "actors/kubelet/pod/plan/sim_script.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "actors/kubelet/pod/pull_secrets.h"
-#include "actors/kubelet/runtime/registry.h"
-#include "actors/kubelet/simulated/sim_script.h"
+#include "runtime/base/backoff.h"
 #include "runtime/format/duration.h"
-#include "runtime/retry/backoff.h"
 
 enum { MINUTE_MS = 60 * 1000, PULL_DOUBLINGS_MAX = 6 };
 static const backoff_t pull_backoff = {.first_ms = POD_PULL_DELAY_FIRST_MS,

@@ -4,7 +4,7 @@
 //
 // A pod whose sandbox runs asks once, too, and does not wait: a new kubelet needs its volumes'
 // specs.
-#include "actors/kubelet/plan/pod_driver_volumes.h"
+#include "actors/kubelet/pod/plan/pod_driver_volumes.h"
 #include "actors/kubelet/pod/pod_state.h"
 
 enum { MOUNTS_TIMEOUT_MS = 24 * 3600 * 1000 }; // the kubelet reports errors as events, and retries

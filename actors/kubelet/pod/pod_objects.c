@@ -1,13 +1,13 @@
 // pod_objects - fetches the objects that a pod names: ConfigMaps, Secrets, claims, services,
 // tokens.
-#include "actors/kubelet/plan/pod_env.h"
-#include "actors/kubelet/plan/pod_resolver.h"
-#include "actors/kubelet/plan/pod_storage.h"
 #include "actors/kubelet/pod/object_copies.h"
+#include "actors/kubelet/pod/plan/pod_env.h"
+#include "actors/kubelet/pod/plan/pod_resolver.h"
+#include "actors/kubelet/pod/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
-#include "runtime/retry/backoff.h"
 
 enum {
     OBJECTS_AT_ONCE = 8,

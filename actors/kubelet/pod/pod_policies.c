@@ -6,12 +6,12 @@
 //
 // The API server answers the first two, because a cache may not have seen a new policy yet. They
 // are asked while the sandbox is made, so a cluster without policies does not wait for them.
-#include "actors/kubelet/plan/pod_storage.h"
+#include "actors/kubelet/pod/plan/pod_storage.h"
 #include "actors/kubelet/pod/pod_state.h"
+#include "actors/shared/network/policy_namespaces.h"
 #include "runtime/api/helpers/network_settings.h"
+#include "runtime/base/backoff.h"
 #include "runtime/client/api_client.h"
-#include "runtime/io/policy_namespaces.h"
-#include "runtime/retry/backoff.h"
 #include "troupe/netpol.pb-c.h"
 
 enum {

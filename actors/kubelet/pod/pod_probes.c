@@ -7,8 +7,8 @@
 // A container with a startup probe gets no other probe until that one has succeeded.
 // While a new container refuses connections, it gets extra readiness probes, whose failures do not
 // count. A startup probe has none: an earlier success would let the liveness probe kill earlier.
+#include "actors/kubelet/pod/plan/sim_script.h"
 #include "actors/kubelet/pod/pod_state.h"
-#include "actors/kubelet/simulated/sim_script.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/base/utf8.h"

@@ -5,14 +5,14 @@
 //                                                   └─► a container: UpdateContainerResources
 //
 // After a failure the old size stays, and the change is tried again later.
+#include "actors/kubelet/images/registry.h"
 #include "actors/kubelet/pod/pod_state.h"
-#include "actors/kubelet/runtime/registry.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/pod_level.h"
 #include "runtime/api/helpers/pod_sizes.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/api/message/msg.h"
-#include "runtime/retry/backoff.h"
+#include "runtime/base/backoff.h"
 
 static const backoff_t retry_backoff = {.first_ms = POD_RETRY_FIRST_MS, .max_ms = POD_RETRY_MAX_MS};
 

@@ -1,8 +1,8 @@
 // pod_state - declares the state of a pod actor: the spec, the view, and the open requests.
 // Only the files of the pod actor include it.
 #pragma once
-#include "actors/kubelet/plan/pod_config.h"
-#include "actors/kubelet/plan/pod_status.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_status.h"
 #include "runtime/actor/kit.h"
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"

@@ -1,5 +1,5 @@
 #include "actors/kubelet/pod/pull_secrets.h"
-#include "actors/kubelet/runtime/registry.h"
+#include "actors/kubelet/images/registry.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/base64.h"

@@ -1,5 +1,5 @@
 #include "actors/kubelet/replicas/replica_files.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/replicas/drbd.h"
 #include "actors/kubelet/replicas/drbd_marks.h"
 #include "actors/kubelet/replicas/drbd_status.h"

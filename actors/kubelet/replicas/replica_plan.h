@@ -13,7 +13,7 @@
 // A cache may be old, and an earlier write may still be on its way. So each step that could lose
 // data follows a write of this node directly. That write makes all earlier ones fail.
 #pragma once
-#include "runtime/api/replicas/verdict.h"
+#include "actors/shared/volumes/verdict.h"
 #include "troupe/replicas.pb-c.h"
 
 typedef Replicas__Order__Step replica_step_t;

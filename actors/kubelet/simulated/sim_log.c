@@ -1,5 +1,5 @@
 #include "actors/kubelet/simulated/sim_log.h"
-#include "actors/kubelet/simulated/sim_script.h"
+#include "actors/kubelet/pod/plan/sim_script.h"
 #include "runtime/format/rfc3339.h"
 
 enum { NANOS_PER_MS = 1000000 };

@@ -4,7 +4,7 @@
 // Pure. Names, types and labels are those of cAdvisor and of Kubernetes' kubelet, so that existing
 // dashboards and alerts work.
 #pragma once
-#include "actors/kubelet/plan/node.h"
+#include "actors/kubelet/node.h"
 #include "runtime/base/text.h"
 #include "troupe/node.pb-c.h"
 

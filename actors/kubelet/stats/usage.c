@@ -1,5 +1,5 @@
 #include "actors/kubelet/stats/usage.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include <unistd.h>

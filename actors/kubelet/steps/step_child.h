@@ -7,7 +7,7 @@
 // SEND or RECEIVE are the data; those of other steps are the log. It exits when its kubelet closes
 // the socket of reports.
 #pragma once
-#include "actors/kubelet/agent/kubelet_stream.h"
+#include "actors/kubelet/streams/kubelet_stream.h"
 #include "troupe/steps.pb-c.h"
 
 typedef struct {

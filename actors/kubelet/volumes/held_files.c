@@ -2,7 +2,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
-#include "runtime/linux/proc/mountinfo.h"
+#include "runtime/linux/mountinfo.h"
 #include <fcntl.h>
 #include <glob.h>
 #include <sys/stat.h>

@@ -1,5 +1,5 @@
 #include "actors/kubelet/volumes/lost_paths.h"
-#include "runtime/api/helpers/troupe/host_data.h"
+#include "actors/shared/volumes/host_data.h"
 #include "runtime/base/fs.h"
 
 err_t lost_paths_mark(const char *data_dir, why_t *why) {

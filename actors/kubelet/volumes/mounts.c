@@ -2,8 +2,8 @@
 #include "runtime/base/log.h"
 #include "runtime/base/text.h"
 #include "runtime/base/vec.h"
+#include "runtime/linux/mountinfo.h"
 #include "runtime/linux/own_process.h"
-#include "runtime/linux/proc/mountinfo.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sched.h>

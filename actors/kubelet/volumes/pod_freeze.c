@@ -1,8 +1,8 @@
 #include "actors/kubelet/volumes/pod_freeze.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/wait.h"
 #include "runtime/linux/spawn.h"
-#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>

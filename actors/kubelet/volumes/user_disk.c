@@ -1,7 +1,7 @@
 #include "actors/kubelet/volumes/user_disk.h"
+#include "actors/shared/host/needed_disks.h"
 #include "runtime/base/hash.h"
 #include "runtime/io/disk_health.h"
-#include "runtime/io/needed_disks.h"
 #include <sys/stat.h>
 
 static char *mark_of(const char *data_dir, const char *folder) {

@@ -1,15 +1,15 @@
 // The part of a sweep that reports missing, replaced and damaged volumes, and their disks.
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep_inner.h"
+#include "actors/shared/host/needed_disks.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/shell_word.h"
 #include "runtime/io/disk_health.h"
-#include "runtime/io/needed_disks.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/openat2.h>

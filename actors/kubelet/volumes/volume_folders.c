@@ -1,10 +1,10 @@
 #include "actors/kubelet/volumes/volume_folders.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_use.h"
+#include "actors/shared/host/needed_disks.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
-#include "runtime/io/needed_disks.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>

@@ -1,5 +1,5 @@
 #include "actors/kubelet/volumes/volume_image.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "runtime/base/fs.h"
 #include <fcntl.h>

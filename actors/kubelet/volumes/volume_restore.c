@@ -1,5 +1,5 @@
 #include "actors/kubelet/volumes/volume_restore.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/kubelet/volumes/volume_use.h"
 #include "runtime/base/fs.h"

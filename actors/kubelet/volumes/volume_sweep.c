@@ -1,5 +1,5 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/disk_use.h"
 #include "actors/kubelet/volumes/volume_sweep_inner.h"
 #include "actors/kubelet/volumes/volume_use.h"

@@ -3,7 +3,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
-#include "runtime/linux/proc/mountinfo.h"
+#include "runtime/linux/mountinfo.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>

@@ -3,7 +3,7 @@
 // Traefik uses each certificate for all names that it contains. Troupe does that only within a
 // namespace, so a tenant cannot choose the certificate of another one's host.
 #pragma once
-#include "runtime/api/ingress/ingress_plan.h"
+#include "actors/shared/routing/ingress_plan.h"
 
 // Returns the DNS names in a Secret's certificate, each followed by a space.
 typedef const char *certificate_names_fn(void *arg, const char *secret_key);

@@ -1,7 +1,7 @@
 -- gateway_api - routes the connections and requests of Gateways inside HAProxy.
 --
 -- It is the same on all nodes. All that users have written is data in the table
--- (runtime/gateway_api/gateway_api_plan.h), which changes without a reload.
+-- (actors/shared/routing/gateway_api/gateway_api_plan.h), which changes without a reload.
 local rows = Map.new(TABLE, Map._str)
 local LABELS_MAX, SEGMENTS_MAX, REQUEST_MAX_BYTES = 10, 32, 256 << 10
 local ID_LEN = 16 -- only the socket of a listener has a name of this length

@@ -1,8 +1,8 @@
 #include "actors/proxy/ingress/gateway_api_follow.h"
+#include "actors/shared/routing/load_balancer.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/log.h"
-#include "runtime/client/load_balancer.h"
 #include "runtime/client/records.h"
 
 enum { PUBLISHED = GATEWAY_API_KINDS, NAMESPACES };

@@ -3,9 +3,9 @@
 // It watches only while a Gateway has a Service, and only the kinds that the controller lists.
 #pragma once
 #include "actors/proxy/ingress/former_certificates.h"
+#include "actors/shared/routing/gateway_api/gateway_api_plan.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/client/informer.h"
-#include "runtime/gateway_api/gateway_api_plan.h"
 
 enum { GATEWAY_API_FOLLOW_TAGS = GATEWAY_API_KINDS + 2, GATEWAY_API_VERSION_BYTES = 64 };
 

@@ -1,8 +1,8 @@
 // haproxy_servers - turns endpoints into HAProxy's servers, and finds the commands that bring a
 // running HAProxy to them without a reload. Pure.
 #pragma once
+#include "actors/shared/routing/ingress_plan.h"
 #include "k8s/discovery_v1.pb-c.h"
-#include "runtime/api/ingress/ingress_plan.h"
 #include "runtime/api/shares.h"
 #include "runtime/base/map.h"
 #include "runtime/base/text.h"

@@ -1,8 +1,8 @@
 #include "actors/proxy/ingress/haproxy_sync.h"
 #include "actors/proxy/ingress/haproxy_table.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
-#include "runtime/retry/backoff.h"
 #include <signal.h>
 #include <sys/epoll.h>
 #include <sys/syscall.h>

@@ -4,8 +4,8 @@
 // A command must fit into HAProxy's buffer. So a long value is cut into parts. Each part ends with
 // the key of the next one: "&" and a hash of that part.
 #pragma once
+#include "actors/shared/routing/gateway_api/gateway_api_plan.h"
 #include "runtime/base/text.h"
-#include "runtime/gateway_api/gateway_api_plan.h"
 
 // Returns lines "KEY VALUE". A part stands before the row that names it.
 const char *haproxy_table_render(arena_t *arena, const ingress_plan_t *plan);

@@ -8,13 +8,13 @@
 #include "actors/proxy/ingress/request_counts.h"
 #include "actors/proxy/ingress/shared_hosts.h"
 #include "actors/proxy/share_events.h"
+#include "actors/shared/bundle/bundle.h"
+#include "actors/shared/host/host_check.h"
+#include "actors/shared/routing/ingress_follow.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
-#include "runtime/bundle/bundle.h"
-#include "runtime/client/ingress_follow.h"
 #include "runtime/client/recorder.h"
 #include "runtime/client/records.h"
-#include "runtime/linux/host_check.h"
 #include "runtime/linux/thread_pool.h"
 #include <unistd.h>
 

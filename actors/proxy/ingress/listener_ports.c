@@ -1,5 +1,5 @@
 #include "actors/proxy/ingress/listener_ports.h"
-#include "runtime/gateway_api/gateway_api_plan.h"
+#include "actors/shared/routing/gateway_api/gateway_api_plan.h"
 
 enum { AGAIN_MS = 5000 };
 

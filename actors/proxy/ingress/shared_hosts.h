@@ -15,7 +15,7 @@
 //     tls|CLASS   "-" (no server name), "a.b.c", ".b.c" (one more label), "*.b.c", "*.c", or ""
 //     PORT|HOST   an exact host of a Gateway, which goes before the wildcard of an Ingress
 #pragma once
-#include "runtime/gateway_api/gateway_api_plan.h"
+#include "actors/shared/routing/gateway_api/gateway_api_plan.h"
 
 typedef struct shared_hosts_loss {
     const gateway_api_listener_t *listener;

@@ -1,7 +1,7 @@
 #include "actors/proxy/nftables/nft_dns.h"
 #include "actors/proxy/nftables/nft_elements.h"
+#include "actors/shared/network/node_dns.h"
 #include "runtime/base/log.h"
-#include "runtime/io/node_dns.h"
 #include "runtime/linux/nftables.h"
 
 enum { TIMEOUT_MS = 60 * 1000 };

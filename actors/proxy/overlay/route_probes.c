@@ -1,5 +1,5 @@
 #include "actors/proxy/overlay/route_probes.h"
-#include "runtime/api/helpers/tunnel_offer.h"
+#include "actors/shared/network/tunnel_offer.h"
 #include "runtime/api/kinds.h"
 
 // ---- peers --------------------------------------------------------------------------------------

@@ -5,8 +5,8 @@
 // whose direct route has failed its test is left out of the networks that an offer names.
 #pragma once
 #include "actors/proxy/routes.h"
+#include "actors/shared/network/tunnel_offer.h"
 #include "runtime/api/helpers/network_settings.h"
-#include "runtime/api/helpers/tunnel_offer.h"
 #include "runtime/linux/netlink_device.h"
 
 enum { TUNNEL_VXLAN_PORT = 8472, TUNNEL_VXLAN_ID = 84, TUNNEL_WIREGUARD_PORT = 51820 };

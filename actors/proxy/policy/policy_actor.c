@@ -5,14 +5,14 @@
 #include "actors/proxy/policy/policy_saved.h"
 #include "actors/proxy/policy/policy_waiters.h"
 #include "actors/proxy/share_events.h"
+#include "actors/shared/host/host_check.h"
+#include "actors/shared/host/needed_disks.h"
+#include "actors/shared/network/policy_namespaces.h"
+#include "runtime/base/backoff.h"
 #include "runtime/base/log.h"
-#include "runtime/io/needed_disks.h"
-#include "runtime/io/policy_namespaces.h"
 #include "runtime/linux/dev_machine.h"
-#include "runtime/linux/host_check.h"
 #include "runtime/linux/netlink_watch.h"
 #include "runtime/linux/nftables.h"
-#include "runtime/retry/backoff.h"
 #include <sys/epoll.h>
 
 enum {

@@ -1,6 +1,6 @@
 #include "actors/proxy/policy/policy_kernel.h"
 #include "actors/proxy/policy/policy_render.h"
-#include "runtime/linux/host_check.h"
+#include "actors/shared/host/host_check.h"
 #include "runtime/linux/netlink_device.h"
 #include "runtime/linux/nftables.h"
 #include <errno.h>

@@ -1,7 +1,7 @@
 #include "actors/proxy/policy/policy_render.h"
 #include "actors/proxy/policy/policy_blocks.h"
+#include "actors/shared/network/node_dns.h"
 #include "runtime/api/suspect.h"
-#include "runtime/io/node_dns.h"
 
 // Before the filter rules of iptables, and after the translation of services.
 #define HOOK(name)  "type filter hook " name " priority -5;"

@@ -4,7 +4,7 @@
 // setting is on, and a policy exists.
 #pragma once
 #include "actors/proxy/policy/policy_pods.h"
-#include "runtime/client/network_follow.h"
+#include "actors/shared/network/network_follow.h"
 
 enum { POLICY_VIEW_TAGS = 6 };
 typedef struct {

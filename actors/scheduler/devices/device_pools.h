@@ -1,7 +1,7 @@
 // device_pools - indexes the devices of all ResourceSlices by node, and counts which are in use.
 // Pure.
 #pragma once
-#include "runtime/api/devices/pod_claims.h"
+#include "actors/shared/devices/pod_claims.h"
 #include "runtime/api/values/quantity.h"
 #include "runtime/base/map.h"
 

@@ -1,6 +1,6 @@
 #include "cli/troupe/check/check_probes.h"
+#include "actors/shared/problems/problem_table.h"
 #include "runtime/api/tree/node.h"
-#include "runtime/problems/problem_table.h"
 
 enum {
     PEERS_MAX = 8, // a client asks the next nodes in a ring, so the work grows linearly

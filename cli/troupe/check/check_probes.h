@@ -11,7 +11,7 @@
 // A server answers with its own name, so an answer from another program does not count. A client
 // writes the number of each probe that succeeds to its termination message.
 #pragma once
-#include "cli/troupe/check/check_report.h"
+#include "actors/machine/check/check_report.h"
 
 #define CHECK_NAMESPACE "troupe-check"
 #define CHECK_LABEL     "cluster.troupe.io/check" // marks that namespace

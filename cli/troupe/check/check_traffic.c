@@ -1,8 +1,8 @@
 #include "cli/troupe/check/check_traffic.h"
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/shared/problems/problem_table.h"
 #include "runtime/base/clock.h"
-#include "runtime/problems/problem_table.h"
-#include "runtime/retry/wait.h"
+#include "runtime/base/wait.h"
 #include <signal.h>
 
 enum { POLL_MS = 200, POD_START_MS = 180 * 1000, REMOVE_MS = 120 * 1000 };

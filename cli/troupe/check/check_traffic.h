@@ -1,6 +1,6 @@
 // check_traffic - runs the pods of check_probes.h in a cluster, and removes them again.
 #pragma once
-#include "cli/client/client.h"
+#include "actors/shared/command/client.h"
 #include "cli/troupe/check/check_probes.h"
 
 // Sends traffic from each target of the plan, of which it needs only the nodes' names. Failed

@@ -1,7 +1,7 @@
 // cmd_accept - ends a refusal or a wait by a person's decision, so that no file is edited by hand.
-#include "cli/troupe/accept/accept_loss.h"
-#include "cli/troupe/accept/accept_state.h"
-#include "cli/troupe/admin/store_ops.h"
+#include "actors/machine/accept/accept_loss.h"
+#include "actors/machine/accept/accept_state.h"
+#include "actors/machine/admin/store_ops.h"
 #include "cli/troupe/cmd.h"
 
 typedef struct {

@@ -1,10 +1,10 @@
 // address - shows or changes the addresses at which this machine connects to masters and the
 // witness. It works on the folder of machines alone, so it needs no running cluster.
-#include "actors/machines/machine_files.h"
-#include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/admin/closed_master.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/machine/admin/closed_master.h"
+#include "actors/machine/membership/machine_files.h"
+#include "actors/machine/topology/vars.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/topology/vars.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/api/print/table.h"
 

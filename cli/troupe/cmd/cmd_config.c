@@ -1,12 +1,12 @@
 // cmd_config - shows, sets and explains the settings of the cluster and of this machine.
-#include "cli/troupe/backup/backup_config.h"
+#include "actors/machine/backup/backup_config.h"
+#include "actors/machine/topology/last_start.h"
+#include "actors/machine/topology/vars.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/config/option_text.h"
 #include "cli/troupe/config/setting_docs.h"
 #include "cli/troupe/config/setting_show.h"
 #include "cli/troupe/config/shared_change.h"
-#include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/vars.h"
 #include <errno.h>
 #include <sys/stat.h>
 #include <unistd.h>

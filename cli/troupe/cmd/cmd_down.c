@@ -1,5 +1,5 @@
+#include "actors/machine/supervisor/service.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/supervisor/service.h"
 
 typedef struct {
     topology_vars_t vars;

@@ -1,7 +1,7 @@
 // Draws the cluster that runs, or the one that topology files would start, as SVG.
-#include "cli/client/client.h"
+#include "actors/machine/topology/vars.h"
+#include "actors/shared/command/client.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/topology/vars.h"
 #include "cli/troupe/view/cluster_drawing.h"
 #include "runtime/base/log.h"
 

@@ -1,13 +1,13 @@
 // install - makes the version that the single file has unpacked the one of this machine.
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/machine/install/commands.h"
+#include "actors/machine/install/versions.h"
+#include "actors/machine/supervisor/unit.h"
+#include "actors/machine/topology/lock.h"
+#include "actors/machine/topology/vars.h"
+#include "actors/shared/bundle/bundle.h"
+#include "actors/steps/upgrade/upgrade_prepare.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/install/commands.h"
-#include "cli/troupe/install/versions.h"
-#include "cli/troupe/operations/upgrade_prepare.h"
-#include "cli/troupe/supervisor/unit.h"
-#include "cli/troupe/topology/lock.h"
-#include "cli/troupe/topology/vars.h"
-#include "runtime/bundle/bundle.h"
 #include "runtime/linux/program.h"
 #include <grp.h>
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
+#include "actors/machine/membership/key_files.h"
+#include "actors/machine/topology/vars.h"
 #include "cli/troupe/cmd.h"
-#include "actors/machines/key_files.h"
-#include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
 #include <ctype.h>
 

@@ -1,8 +1,8 @@
-#include "cli/troupe/admin/api_address_ops.h"
-#include "cli/troupe/admin/kubeconfig.h"
-#include "cli/troupe/admin/token_ops.h"
+#include "actors/machine/admin/api_address_ops.h"
+#include "actors/machine/admin/kubeconfig.h"
+#include "actors/machine/admin/token_ops.h"
+#include "actors/machine/topology/vars.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/topology/vars.h"
 
 typedef struct {
     topology_vars_t vars;

@@ -1,15 +1,15 @@
 // cmd_manifests - applies this master's folder of manifests once.
+#include "actors/machine/manifests/manifest_folder.h"
+#include "actors/machine/manifests/manifest_sync.h"
+#include "actors/machine/topology/last_start.h"
+#include "actors/machine/topology/vars.h"
+#include "actors/shared/host/needed_disks.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/manifests/manifest_folder.h"
-#include "cli/troupe/manifests/manifest_sync.h"
-#include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include "runtime/io/needed_disks.h"
+#include "runtime/base/wait.h"
 #include "runtime/io/path_probe.h"
-#include "runtime/retry/wait.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/file.h>

@@ -1,8 +1,8 @@
 // member: who keeps the store, and changes of it, one at a time, through the leader.
-#include "cli/troupe/admin/store_ops.h"
+#include "actors/machine/admin/store_ops.h"
 #include "cli/troupe/cmd.h"
 #include "runtime/base/clock.h"
-#include "runtime/retry/wait.h"
+#include "runtime/base/wait.h"
 #include "troupe/store.pb-c.h"
 
 enum { CATCH_UP_MS = 30 * 60 * 1000, LOOK_MS = 500, HAND_OVER_MS = 5 * 1000, LED_LOOK_MS = 50 };

@@ -1,15 +1,15 @@
 // The counters of every actor of the cluster, as Prometheus reads them: for a textfile collector,
 // or a socket unit that runs this per scrape.
-#include "cli/client/client.h"
-#include "cli/troupe/backup/backup_folder.h"
+#include "actors/machine/backup/backup_folder.h"
+#include "actors/machine/status/status_query.h"
+#include "actors/machine/topology/last_start.h"
+#include "actors/machine/topology/vars.h"
+#include "actors/shared/command/client.h"
+#include "actors/shared/host/run_reports.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/vars.h"
-#include "cli/troupe/view/status_query.h"
 #include "runtime/actor/metrics.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
-#include "runtime/io/run_reports.h"
 #include <libgen.h>
 
 enum { TIMEOUT_MS = 5000 };

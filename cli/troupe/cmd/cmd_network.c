@@ -1,7 +1,7 @@
 // cmd_network - the earlier name of `troupe config` for the network features of the cluster.
+#include "actors/machine/topology/vars.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/config/cluster_ops.h"
-#include "cli/troupe/topology/vars.h"
 
 enum { ASSIGNMENTS_MAX = 16 };
 

@@ -1,15 +1,15 @@
 // cmd_recover - makes the last master a cluster of its own, and starts it.
+#include "actors/machine/admin/admin_api.h"
+#include "actors/machine/backup/other_masters.h"
+#include "actors/machine/detach/detached.h"
+#include "actors/machine/record/data_record.h"
+#include "actors/machine/setup/successor_start.h"
+#include "actors/machine/topology/last_start.h"
+#include "actors/machine/topology/role.h"
+#include "actors/machine/topology/successor_file.h"
+#include "actors/machine/topology/topology_machines.h"
 #include "actors/store/disk_actor.h"
-#include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/backup/other_masters.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/detach/detached.h"
-#include "cli/troupe/record/data_record.h"
-#include "cli/troupe/setup/successor_start.h"
-#include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/role.h"
-#include "cli/troupe/topology/successor_file.h"
-#include "cli/troupe/topology/topology_machines.h"
 #include <unistd.h>
 
 static bool has_leader(const store_ops_t *o, arena_t *arena) {

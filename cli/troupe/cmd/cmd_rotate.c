@@ -1,7 +1,7 @@
 // cmd_rotate - replaces a key of the cluster while the cluster serves.
-#include "cli/troupe/admin/closed_master.h"
+#include "actors/machine/admin/closed_master.h"
+#include "actors/steps/rotation/rotation.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/rotate/rotation.h"
 #include <unistd.h>
 
 enum { TIMEOUT_S = 30 };

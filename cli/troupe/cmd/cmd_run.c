@@ -1,4 +1,4 @@
-#include "cli/troupe/supervisor/cluster.h"
+#include "actors/machine/supervisor/cluster.h"
 #include "cli/troupe/cmd.h"
 
 typedef struct {

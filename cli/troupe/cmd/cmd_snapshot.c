@@ -1,9 +1,9 @@
 // snapshot: all keys of a running store into a file, as of one revision, and a new data folder from
 // it.
-#include "cli/troupe/accept/accept_state.h"
-#include "cli/troupe/admin/snapshot_ops.h"
+#include "actors/machine/accept/accept_state.h"
+#include "actors/machine/admin/snapshot_ops.h"
+#include "actors/machine/record/data_record.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/record/data_record.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/rfc3339.h"

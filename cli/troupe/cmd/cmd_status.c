@@ -1,7 +1,7 @@
 // status: the state of the cluster at a glance, and the next step if something is wrong.
+#include "actors/machine/status/status_query.h"
+#include "actors/shared/status/status_page.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/view/status_query.h"
-#include "runtime/status/status_page.h"
 
 typedef struct {
     store_ops_t ops;

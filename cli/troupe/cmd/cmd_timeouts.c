@@ -1,7 +1,7 @@
 // cmd_timeouts - the earlier name of `troupe config` for the setting `timeouts`.
+#include "actors/machine/topology/vars.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/config/cluster_ops.h"
-#include "cli/troupe/topology/vars.h"
 
 typedef struct {
     topology_vars_t vars;

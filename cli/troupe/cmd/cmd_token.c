@@ -1,9 +1,9 @@
 // token - tokens by which new machines join the cluster.
-#include "cli/troupe/admin/replace_line.h"
-#include "cli/troupe/backup/other_masters.h"
+#include "actors/machine/admin/replace_line.h"
+#include "actors/machine/backup/other_masters.h"
+#include "actors/machine/setup/machine_ports.h"
+#include "actors/machine/topology/vars.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/setup/machine_ports.h"
-#include "cli/troupe/topology/vars.h"
 #include "runtime/base/clock.h"
 #include "runtime/format/duration.h"
 

@@ -1,8 +1,8 @@
 // What the cluster does now: a screen that is drawn anew every second, or, into a pipe, once.
-#include "cli/client/client.h"
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/machine/topology/vars.h"
+#include "actors/shared/command/client.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/topology/vars.h"
 #include "cli/troupe/view/top_view.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/message/msg.h"
@@ -10,7 +10,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/log.h"
 #include "runtime/base/vec.h"
-#include "runtime/retry/wait.h"
+#include "runtime/base/wait.h"
 #include <sys/ioctl.h>
 #include <unistd.h>
 

@@ -1,20 +1,20 @@
 // uninstall - ends Troupe and its containers, and removes what `troupe install` has made. It
 // deletes no data.
 #include "actors/kubelet/kubelet.h"
-#include "actors/machines/machine_files.h"
-#include "cli/troupe/admin/admin_api.h"
-#include "cli/troupe/backup/backup_config.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/machine/backup/backup_config.h"
+#include "actors/machine/install/commands.h"
+#include "actors/machine/install/versions.h"
+#include "actors/machine/membership/machine_files.h"
+#include "actors/machine/supervisor/service.h"
+#include "actors/machine/supervisor/shutdown.h"
+#include "actors/machine/supervisor/unit.h"
+#include "actors/machine/topology/last_start.h"
+#include "actors/machine/topology/role.h"
+#include "actors/machine/topology/vars.h"
+#include "actors/shared/bundle/bundle.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/install/commands.h"
-#include "cli/troupe/install/versions.h"
-#include "cli/troupe/supervisor/service.h"
-#include "cli/troupe/supervisor/shutdown.h"
-#include "cli/troupe/supervisor/unit.h"
-#include "cli/troupe/topology/last_start.h"
-#include "cli/troupe/topology/role.h"
-#include "cli/troupe/topology/vars.h"
 #include "runtime/base/fs.h"
-#include "runtime/bundle/bundle.h"
 #include <unistd.h>
 
 typedef struct {

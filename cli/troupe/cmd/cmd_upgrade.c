@@ -1,9 +1,9 @@
 // upgrade - upgrades all machines with the single file, or checks this machine before a restart.
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/steps/upgrade/upgrade_check.h"
+#include "actors/steps/upgrade/upgrade_prepare.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/upgrade_cluster.h"
-#include "cli/troupe/operations/upgrade_prepare.h"
-#include "cli/troupe/upgrade/upgrade_check.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/format/duration.h"
 #include <unistd.h>

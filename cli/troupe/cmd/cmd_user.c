@@ -1,10 +1,10 @@
 // user - a person who uses the cluster with troupectl from another computer: a Machine object of
 // role client, and one file with everything that troupectl needs.
-#include "cli/client/client_file.h"
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/machine/setup/machine_ports.h"
+#include "actors/machine/topology/vars.h"
+#include "actors/shared/command/client_file.h"
 #include "cli/troupe/cmd.h"
-#include "cli/troupe/setup/machine_ports.h"
-#include "cli/troupe/topology/vars.h"
 #include "runtime/api/helpers/machines.h"
 #include "runtime/io/machine_file.h"
 #include <errno.h>

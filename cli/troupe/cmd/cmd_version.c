@@ -1,7 +1,7 @@
+#include "actors/shared/bundle/bundle.h"
 #include "cli/troupe/cmd.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/version.h"
-#include "runtime/bundle/bundle.h"
 
 typedef struct {
     bool parts, help;

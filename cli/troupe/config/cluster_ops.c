@@ -1,8 +1,8 @@
 #include "cli/troupe/config/cluster_ops.h"
-#include "cli/troupe/admin/timeouts_ops.h"
-#include "cli/troupe/admin/token_ops.h"
-#include "cli/troupe/supervisor/own_kubeconfig.h"
-#include "cli/troupe/topology/vars.h"
+#include "actors/machine/admin/timeouts_ops.h"
+#include "actors/machine/admin/token_ops.h"
+#include "actors/machine/supervisor/own_kubeconfig.h"
+#include "actors/machine/topology/vars.h"
 #include "runtime/api/message/fill.h"
 
 // ---- reading ------------------------------------------------------------------------------------

@@ -1,7 +1,7 @@
 // cluster_ops - reads and changes the settings of the cluster through the API server.
 #pragma once
-#include "cli/troupe/admin/api_address_ops.h"
-#include "cli/troupe/settings/cluster_keys.h"
+#include "actors/machine/admin/api_address_ops.h"
+#include "actors/machine/settings/cluster_keys.h"
 
 typedef struct {
     const char *timeouts;

@@ -1,6 +1,6 @@
 // option_text - prints values, types and defaults of options, and a role's component file. Pure.
 #pragma once
-#include "cli/troupe/topology/role.h"
+#include "actors/machine/topology/role.h"
 #include "runtime/actor/timeouts.h"
 
 // Adds the value at `at` as YAML.

@@ -1,7 +1,7 @@
 #include "cli/troupe/config/setting_docs.h"
-#include "cli/troupe/backup/backup_config.h"
+#include "actors/machine/backup/backup_config.h"
+#include "actors/machine/settings/cluster_keys.h"
 #include "cli/troupe/config/option_text.h"
-#include "cli/troupe/settings/cluster_keys.h"
 #include "runtime/format/json_writer.h"
 
 enum { MEANING_COLUMN = 24 };

@@ -1,9 +1,9 @@
 #include "cli/troupe/config/setting_show.h"
 #include "actors/kubelet/kubelet.h"
-#include "cli/troupe/backup/backup_config.h"
-#include "cli/troupe/backup/backup_env.h"
+#include "actors/machine/backup/backup_config.h"
+#include "actors/machine/backup/backup_env.h"
+#include "actors/shared/network/cluster_ranges.h"
 #include "cli/troupe/config/option_text.h"
-#include "runtime/api/helpers/cluster_ranges.h"
 #include "runtime/base/str_list.h"
 
 enum { VALUE_COLUMN = 38, SOURCE_COLUMN = 66 };

@@ -1,6 +1,6 @@
 // shared_change - changes the settings that all masters share (shared_settings.h).
 #pragma once
-#include "cli/troupe/admin/store_ops.h"
+#include "actors/machine/admin/store_ops.h"
 
 bool shared_change_has_key(arena_t *arena, const char *assignment); // KEY=VALUE
 // Sets these KEY=VALUE, and removes a key without a value. Without words, all values of this master

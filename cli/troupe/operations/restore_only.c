@@ -1,11 +1,11 @@
 // restore_only - `troupe restore --only`: a namespace or a claim, while the cluster runs on.
-#include "actors/controllers/restore/restore_survey.h"
-#include "cli/troupe/location/backup_part.h"
+#include "actors/shared/restore/restore_survey.h"
+#include "actors/steps/backup/backup_part.h"
 #include "cli/troupe/operations/restore_verb.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/wait.h"
 #include "runtime/format/rfc3339.h"
-#include "runtime/retry/wait.h"
 
 enum { POD_END_MS = 2 * 60 * 1000, POLL_MS = 1000 };
 

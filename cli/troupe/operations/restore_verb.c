@@ -1,7 +1,7 @@
 #include "cli/troupe/operations/restore_verb.h"
-#include "actors/controllers/restore/restore_consent.h"
-#include "cli/troupe/operations/part_steps.h"
-#include "cli/troupe/steps/step_client.h"
+#include "actors/shared/restore/restore_consent.h"
+#include "actors/steps/backup/part_steps.h"
+#include "actors/steps/call/step_client.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/clock.h"
 

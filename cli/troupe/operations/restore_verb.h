@@ -1,11 +1,11 @@
 // restore_verb - what `troupe undelete` and the restores of a running cluster share: they show the
 // plan, ask, create a Restore and follow it.
 #pragma once
-#include "actors/controllers/restore/restore_batch.h"
-#include "cli/troupe/admin/store_ops.h"
-#include "cli/troupe/location/location.h"
-#include "cli/troupe/operations/operation_follow.h"
-#include "runtime/catalog/catalog_choice.h"
+#include "actors/machine/admin/store_ops.h"
+#include "actors/machine/backup/location.h"
+#include "actors/shared/catalog/catalog_choice.h"
+#include "actors/shared/restore/restore_batch.h"
+#include "actors/steps/call/operation_follow.h"
 
 #define RESTORE_CONSENT_HELP "go on although the namespace with this UID may have another owner"
 

@@ -3,7 +3,7 @@
 // The verb runs the same plan by itself for `--check`, and if the cluster cannot: its store refuses
 // writes, or a master is of release 0.3 or has no kubelet. It then waits for no other operation.
 #pragma once
-#include "cli/troupe/admin/store_ops.h"
+#include "actors/machine/admin/store_ops.h"
 
 typedef struct {
     const char *const *paths; // the single files

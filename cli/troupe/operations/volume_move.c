@@ -1,14 +1,14 @@
 #include "cli/troupe/operations/volume_move.h"
-#include "actors/controllers/operations/move_pods.h"
-#include "actors/controllers/operations/move_set.h"
-#include "actors/controllers/operations/move_survey.h"
-#include "cli/troupe/operations/operation_follow.h"
-#include "cli/troupe/steps/step_client.h"
+#include "actors/shared/operations/move_pods.h"
+#include "actors/shared/operations/move_set.h"
+#include "actors/shared/operations/move_survey.h"
+#include "actors/steps/call/operation_follow.h"
+#include "actors/steps/call/step_client.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/wait.h"
 #include "runtime/client/api_client.h"
-#include "runtime/retry/wait.h"
 
 enum { START_MS = 60 * 1000, PLACED_MS = 10 * 1000, POLL_MS = 500 };
 

@@ -1,6 +1,6 @@
 // volume_move - the verbs `troupe volume move`, `promote` and `verify`.
 #pragma once
-#include "cli/troupe/admin/store_ops.h"
+#include "actors/machine/admin/store_ops.h"
 
 // Shows the plan, asks, creates a VolumeMove and follows it. `claim` is "NAMESPACE/NAME". With the
 // node that has the claim, it only ends an unfinished move of release 0.3.

@@ -1,9 +1,9 @@
 // volume_promote - makes a person's choice the current copy of a replicated volume.
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/shared/volumes/local_volume.h"
+#include "actors/steps/call/step_client.h"
 #include "cli/troupe/operations/volume_move.h"
 #include "cli/troupe/operations/volume_verdict.h"
-#include "cli/troupe/steps/step_client.h"
-#include "runtime/api/helpers/troupe/local_volume.h"
 #include "runtime/api/print/table.h"
 #include "runtime/client/api_client.h"
 

@@ -1,5 +1,5 @@
 #include "cli/troupe/operations/volume_verdict.h"
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
 #include "runtime/client/api_client.h"
 
 err_t volume_verdict_read(volume_verdict_t *v, arena_t *arena, why_t *why) {

@@ -1,7 +1,7 @@
 // volume_verdict - reads and changes the verdict of a replicated claim, for a command.
 #pragma once
-#include "cli/client/client.h"
-#include "runtime/api/replicas/verdict.h"
+#include "actors/shared/command/client.h"
+#include "actors/shared/volumes/verdict.h"
 
 typedef struct {
     client_t *client;

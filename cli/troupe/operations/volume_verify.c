@@ -1,10 +1,10 @@
 // volume_verify - asks for a comparison of a replicated volume's two copies, and follows it.
-#include "cli/troupe/admin/admin_api.h"
+#include "actors/machine/admin/admin_api.h"
+#include "actors/shared/problems/problem.h"
+#include "actors/shared/volumes/verdict_text.h"
 #include "cli/troupe/operations/volume_move.h"
 #include "cli/troupe/operations/volume_verdict.h"
-#include "runtime/api/replicas/verdict_text.h"
 #include "runtime/client/api_client.h"
-#include "runtime/problems/problem.h"
 #include <poll.h>
 
 enum { POLL_MS = 500, STALLED_POLLS_MAX = 240, WAIT_POLLS = 4, CONFLICTS_MAX = 10 };

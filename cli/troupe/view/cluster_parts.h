@@ -1,7 +1,7 @@
 // cluster_parts - the processes of a cluster with their actors and links, as reported by a running
 // cluster or as planned by topology files. Pure; everything is in the arena or borrowed.
 #pragma once
-#include "cli/troupe/topology/topology.h"
+#include "actors/machine/topology/topology.h"
 #include "troupe/actor.pb-c.h"
 
 typedef struct {

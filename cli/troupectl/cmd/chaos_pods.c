@@ -1,9 +1,9 @@
 #include "cli/troupectl/cmd/chaos_pods.h"
+#include "actors/shared/chaos/pod_strikes.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/base/rng.h"
-#include "runtime/client/chaos/pod_strikes.h"
 
 static err_t delete_pod(ctl_t *ctl, const Meta__ObjectMeta *pod, failure_t *failure) {
     Api__Resource resource;

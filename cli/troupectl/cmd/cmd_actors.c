@@ -1,7 +1,7 @@
 // An actor goes to another process while the rest runs.
 #include "cli/troupectl/ctl.h"
 #include "runtime/base/clock.h"
-#include "runtime/retry/wait.h"
+#include "runtime/base/wait.h"
 
 enum { ARRIVAL_MAX_MS = 15 * 1000, LOOK_MS = 50 };
 

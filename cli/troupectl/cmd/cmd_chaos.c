@@ -1,5 +1,6 @@
 // Faults on purpose: set on actors, processes, nodes and links; listed; cleared. Each ends by
 // itself.
+#include "actors/shared/chaos/dev_switch.h"
 #include "cli/troupectl/cmd/chaos_pods.h"
 #include "cli/troupectl/ctl.h"
 #include "cli/troupectl/view/timeline.h"
@@ -7,7 +8,6 @@
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/troupe/experiment.h"
 #include "runtime/base/rng.h"
-#include "runtime/client/chaos/dev_switch.h"
 #include "troupe/experiments.pb-c.h"
 
 enum { FOR_DEFAULT_MS = 10 * 1000, DELAY_DEFAULT_MS = 100, OFFSET_DEFAULT_MS = 60 * 1000 };

@@ -1,8 +1,8 @@
 #include "cli/troupectl/ctl.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/base/map.h"
+#include "runtime/base/wait.h"
 #include "runtime/format/number.h"
-#include "runtime/retry/wait.h"
 #include "troupe/actors.pb-c.h"
 
 static void say_nothing_found(const ctl_t *ctl, const targets_t *targets) {

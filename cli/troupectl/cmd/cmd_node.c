@@ -1,13 +1,13 @@
 // cordon, uncordon, drain, taint: what a node takes, and what leaves it.
+#include "actors/shared/volumes/verdict_text.h"
 #include "cli/troupectl/ctl.h"
 #include "cli/troupectl/objects/drain.h"
 #include "cli/troupectl/objects/patch_diff.h"
 #include "cli/troupectl/objects/taints.h"
 #include "k8s/policy_v1.pb-c.h"
-#include "runtime/api/replicas/verdict_text.h"
 #include "runtime/base/clock.h"
+#include "runtime/base/wait.h"
 #include "runtime/format/number.h"
-#include "runtime/retry/wait.h"
 
 enum { EVICT_AGAIN_S = 5 }; // a disruption budget may allow it later
 

@@ -1,9 +1,9 @@
 // refused-traffic - lists the connections that network policies have refused in the last minutes.
+#include "actors/shared/network/node_dns.h"
 #include "cli/troupectl/node_page.h"
 #include "cli/troupectl/traffic.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/print/page.h"
-#include "runtime/io/node_dns.h"
 
 typedef struct {
     const char *node, *from, *to, *protocol;

@@ -3,9 +3,9 @@
 #include "cli/troupectl/view/trace_drawing.h"
 #include "cli/troupectl/view/trace_summary.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/wait.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
-#include "runtime/retry/wait.h"
 
 enum { SETTLE_MS = 300 }; // what a command set off goes on a little after its answer
 

@@ -9,12 +9,12 @@
 //
 // docs/dev/ui.md has the design.
 #pragma once
+#include "actors/shared/chaos/dev_switch.h"
+#include "actors/shared/page/page_feed.h"
 #include "cli/troupectl/ui/ui_server.h"
 #include "runtime/actor/module.h"
 #include "runtime/api/kinds.h"
-#include "runtime/client/chaos/dev_switch.h"
 #include "runtime/client/record.h"
-#include "runtime/page/page_feed.h"
 #include <stdatomic.h>
 
 // The ConfigMap that the probe writes, when the page asks for writes.

@@ -1,5 +1,6 @@
 // Carries out the calls of the page: faults, logs, request traces, and the objects of experiments.
 // Each call is one or two requests to an API server, the same that troupectl's verbs send.
+#include "actors/shared/chaos/pod_strikes.h"
 #include "cli/troupectl/ui/ui.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
@@ -8,7 +9,6 @@
 #include "runtime/api/scheme.h"
 #include "runtime/base/map.h"
 #include "runtime/client/api_client.h"
-#include "runtime/client/chaos/pod_strikes.h"
 #include "runtime/client/records.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"

@@ -1,5 +1,5 @@
 #include "cli/troupectl/ui/ui_files.h"
-#include "runtime/bundle/embedded.h"
+#include "runtime/base/embedded.h"
 
 extern const embedded_file_t embedded_page[];
 

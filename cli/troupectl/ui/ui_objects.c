@@ -1,7 +1,7 @@
 // Watches the kinds that the page shows.
+#include "actors/shared/page/page_rows.h"
 #include "cli/troupectl/ui/ui.h"
 #include "runtime/client/informer.h"
-#include "runtime/page/page_rows.h"
 
 typedef struct {
     informers_t informers;

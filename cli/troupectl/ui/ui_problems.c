@@ -1,10 +1,10 @@
 // Finds the cluster's problems as `troupe status` does, from the watched objects and from polls.
+#include "actors/shared/problems/problem_table.h"
+#include "actors/shared/status/cluster_status.h"
 #include "cli/troupectl/ui/ui.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/client/api_client.h"
 #include "runtime/format/json_writer.h"
-#include "runtime/problems/problem_table.h"
-#include "runtime/status/cluster_status.h"
 
 enum {
     TICK_MS = 2000,

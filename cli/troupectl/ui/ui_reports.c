@@ -1,8 +1,8 @@
 // Watches the reports of each process that this command is linked to. One of them, the relay, also
 // passes on the reports of all other processes; another one takes over when it fails.
+#include "actors/shared/page/page_rows.h"
 #include "cli/troupectl/ui/ui.h"
 #include "runtime/base/vec.h"
-#include "runtime/page/page_rows.h"
 
 enum {
     TIMER_CHECK,

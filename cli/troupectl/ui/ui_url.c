@@ -1,6 +1,6 @@
 // ui_url - requests the URL that the user has typed into the page, for a second strip.
+#include "actors/shared/chaos/url_monitor.h"
 #include "cli/troupectl/ui/ui.h"
-#include "runtime/client/chaos/url_monitor.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
 #include <netdb.h>

@@ -1,5 +1,5 @@
 #include "tests/support/volumes/restore_model.h"
-#include "runtime/api/helpers/troupe/object_keys.h"
+#include "actors/shared/store_keys/object_keys.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"

@@ -1,5 +1,5 @@
 #include "tests/support/volumes/upgrade_model.h"
-#include "actors/kubelet/upgrade/upgrade_state.h"
+#include "actors/shared/operations/upgrade_state.h"
 #include "runtime/api/message/msg.h"
 
 enum { STEP_MS = 300, WATCH_MS = 4000, BAD_VERSION_MS = 1500 };

@@ -1,4 +1,4 @@
-// The types of the page. The browser never loads this file. runtime/page/page_rows.c writes the rows.
+// The types of the page. The browser never loads this file. actors/shared/page/page_rows.c writes the rows.
 
 /**
  * @typedef {object} ActorRow

@@ -1,7 +1,7 @@
 // The proxy in the simulator: an API server, rules and routes in memory.
 #include "actors/proxy/proxy_actor.h"
 #include "actors/proxy/rules.h"
-#include "runtime/api/helpers/cluster_ranges.h"
+#include "actors/shared/network/cluster_ranges.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
 

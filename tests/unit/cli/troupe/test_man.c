@@ -1,6 +1,6 @@
 // The man pages of the programs are made from --help; that of the topology is written by hand, and
 // held to what the reader of topologies takes.
-#include "cli/troupe/topology/role.h"
+#include "actors/machine/topology/role.h"
 #include "runtime/io/config_tree.h"
 #include "support/leaks.h"
 #include <criterion/criterion.h>
@@ -16,7 +16,7 @@ static char *load(const char *path) {
 Test(man, names_every_key_and_role_of_a_topology)
 {
     char *page CLEANUP(free_charp) = load(SOURCE_DIR "/docs/man/troupe-topology.5");
-    char *source CLEANUP(free_charp) = load(SOURCE_DIR "/cli/troupe/topology/topology.c");
+    char *source CLEANUP(free_charp) = load(SOURCE_DIR "/actors/machine/topology/topology.c");
     size_t keys = 0;
     // {"endpoint", true, listen_endpoint}
     for (const char *at = source; (at = strstr(at, "{\"")); at++) {

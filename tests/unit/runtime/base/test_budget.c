@@ -1,7 +1,7 @@
 // Budgets. The requests at the end are abandoned at every point, and must leave nothing behind.
 #include "actors/apiserver/admission/admission.h"
+#include "actors/apiserver/http/rest/translate.h"
 #include "actors/apiserver/write/stages.h"
-#include "actors/gateway/rest/translate.h"
 #include "runtime/base/budget.h"
 #include "tests/support/custom_kinds.h"
 #include "tests/support/leaks.h"

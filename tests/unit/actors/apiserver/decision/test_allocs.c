@@ -1,6 +1,6 @@
 // Addresses of services: what a write takes and gives back.
 #include "actors/apiserver/decision/allocs.h"
-#include "actors/apiserver/cache/keys.h"
+#include "actors/shared/store_keys/keys.h"
 #include "runtime/base/text.h"
 #include "tests/support/build.h"
 #include "tests/support/leaks.h"

@@ -1,7 +1,7 @@
 // Which revisions make a release new, and which of them the controller deletes.
 #include "actors/controllers/helm/helm_release.h"
+#include "actors/shared/helm/helm_inputs.h"
 #include "runtime/api/codec/codec.h"
-#include "runtime/api/helm/helm_inputs.h"
 #include "runtime/api/message/fill.h"
 #include "support/leaks.h"
 

@@ -1,7 +1,7 @@
 // From the plan of the Gateway API to patches.
 #include "actors/controllers/network/gateway_api_status.h"
 #include "tests/support/leaks.h"
-#include "tests/unit/runtime/gateway_api/gateway_api_rig.h"
+#include "tests/unit/actors/shared/routing/gateway_api/gateway_api_rig.h"
 
 #define WEB     CLASS GATEWAY("g", LISTENER("a", ""), "")
 #define FOREIGN "{\"controllerName\":\"other\"}"

@@ -1,6 +1,6 @@
 // The endpoints of the Service default/kubernetes, with a real API server in the simulator.
 #include "actors/controllers/controllers_actor.h"
-#include "runtime/api/helpers/api_address.h"
+#include "actors/shared/network/api_address.h"
 #include "tests/support/api_rig.h"
 #include "tests/support/leaks.h"
 #include <criterion/criterion.h>

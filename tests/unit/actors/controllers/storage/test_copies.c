@@ -1,8 +1,8 @@
 // Replicated volumes in a simulated cluster. The test writes what the nodes would report.
 #include "actors/controllers/storage/copies_pods.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/shared/volumes/verdict.h"
 #include "runtime/api/helpers/volumes.h"
-#include "runtime/api/replicas/verdict.h"
 #include "runtime/client/api_client.h"
 #include "support/cluster.h"
 #include "support/leaks.h"

@@ -1,7 +1,7 @@
 // The host's part of a pod: a volume's sub-path never leads out of the volume.
 #include "actors/kubelet/host/host.h"
-#include "actors/kubelet/plan/pod_config.h"
 #include "actors/kubelet/host/user_range.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "support/leaks.h"
 #include <fcntl.h>
 #include <sched.h>

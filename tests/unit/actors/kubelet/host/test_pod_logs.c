@@ -1,6 +1,6 @@
 // A link in the folder of logs leads no call of the node to another place.
 #include "actors/kubelet/host/pod_logs.h"
-#include "actors/kubelet/runtime/logs.h"
+#include "actors/kubelet/logs/logs.h"
 #include "runtime/base/fs.h"
 #include "support/leaks.h"
 #include "support/scratch.h"

@@ -1,5 +1,5 @@
 // What containers use, from two looks at their counters.
-#include "actors/kubelet/plan/pod_config.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/stats/usage.h"
 #include "runtime/api/message/msg.h"
 #include "support/leaks.h"

@@ -2,8 +2,8 @@
 #include "actors/kubelet/volumes/volume_mirror.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/base/wait.h"
 #include "runtime/linux/program.h"
-#include "runtime/retry/wait.h"
 #include "support/scratch.h"
 #include <criterion/criterion.h>
 #include <fcntl.h>

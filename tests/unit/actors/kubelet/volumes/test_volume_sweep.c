@@ -1,11 +1,11 @@
 // The folders of volumes follow the API. No kill, clock or damaged record makes data go early, or
 // go to the wrong claim.
-#include "actors/kubelet/host/sized_volume.h"
 #include "actors/kubelet/replicas/replica_files.h"
-#include "actors/kubelet/steps/restic/volume_history.h"
+#include "actors/kubelet/volumes/sized_volume.h"
 #include "actors/kubelet/volumes/volume_restore.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
+#include "actors/steps/volume/volume_history.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/io/tree_remove.h"

@@ -2,7 +2,7 @@
 #include "actors/proxy/ingress/haproxy_config.h"
 #include "actors/proxy/ingress/haproxy_table.h"
 #include "tests/support/leaks.h"
-#include "tests/unit/runtime/gateway_api/gateway_api_rig.h"
+#include "tests/unit/actors/shared/routing/gateway_api/gateway_api_rig.h"
 
 #define WEB CLASS GATEWAY("g", LISTENER("a", ""), "") ROUTE("d", "r", "rules: [{" TO(80) "}]")
 

@@ -1,7 +1,7 @@
 // Which of an Ingress and a listener gets a name.
 #include "actors/proxy/ingress/shared_hosts.h"
 #include "tests/support/leaks.h"
-#include "tests/unit/runtime/gateway_api/gateway_api_rig.h"
+#include "tests/unit/actors/shared/routing/gateway_api/gateway_api_rig.h"
 
 #define PASSTHROUGH "protocol: TLS, tls: {mode: Passthrough}"
 #define TERMINATE   "protocol: TLS, tls: {mode: Terminate, certificateRefs: [{name: good}]}"

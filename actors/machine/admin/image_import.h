@@ -1,0 +1,18 @@
+// image_import - copies an archive into the images folder, as a plain tar file.
+#pragma once
+#include "actors/machine/admin/runtime_client.h"
+#include "runtime/base/arena.h"
+#include "runtime/base/why.h"
+
+typedef struct {
+    const char *path;   // of the copy
+    const char **names; // of its images; ends with NULL
+} image_import_t;
+
+// `source` is a path, or "-" for standard input. A terminal shows the progress. After an error the
+// folder is unchanged. An earlier copy with the same names is replaced.
+err_t image_import(arena_t *arena, const char *source, const char *folder, image_import_t *ret,
+                   why_t *why) MUST_USE;
+// Has containerd pull the image. That replaces an older one of this name, which pods would go on
+// using.
+err_t image_import_unpack(runtime_client_t *client, const char *name, why_t *why) MUST_USE;

@@ -1,0 +1,505 @@
+// backup_plan - the phases of a Backup. Pure.
+//
+//     Writing     the master writes the file
+//     Pruning     after a change of the retention, it first deletes what has expired
+//     Sending     it stores the file in the backup repository, and runs the hook
+//     Copying     for each group: before-backup ─► its node runs restic ─► after-backup ─►
+//                 finish the copy, if the commands have held ─► annotate
+//     Recording   the master reads the copies back, writes the catalog, and deletes old copies
+//     Verifying   it reads the data that are due, or all
+//     Releasing   the commands that are left; the master records the outcome
+#include "actors/shared/catalog/catalog.h"
+#include "actors/shared/operations/backup_groups.h"
+#include "actors/shared/operations/backup_hooks.h"
+#include "actors/shared/problems/problem_table.h"
+#include "actors/shared/volumes/local_volume.h"
+#include "runtime/api/helpers/pod.h"
+#include "runtime/api/helpers/volumes.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/format/json_writer.h"
+#include "runtime/format/rfc3339.h"
+
+enum {
+    FILE_SILENCE_MS = 60 * 60 * 1000,
+    RECORD_MS = 30 * 1000,   // a master or a webhook may be restarting
+    RETURN_MS = 60 * 1000,   // a node that has just become NotReady may be rebooting
+    FAILURE_MAX_BYTES = 400, // in the status, for each volume
+};
+
+#define WRITE_STEP  "write the file"
+#define ROOM_STEP   "delete expired copies"
+#define UPLOAD_STEP "upload the file"
+#define HOOK_STEP   "run the hook"
+#define COPY_STEP   "copy the volumes"
+#define FINISH_STEP "finish the copy"
+#define ASK_STEP    "ask for the backup repository on "
+#define STOP_STEP   "stop the copy"
+#define RECORD_STEP "write the catalog"
+#define VERIFY_STEP "verify the copies"
+#define ANNOTATE    "annotate "
+
+static const Operations__BackupSpec *spec_of(const operation_plan_t *p) {
+    return ((const Operations__Backup *)p->view->op)->spec;
+}
+
+static const char *repository_of(const operation_plan_t *p) {
+    return or_empty(step_result(plan_find(p, WRITE_STEP))->repository);
+}
+
+// ---- the master ---------------------------------------------------------------------------------
+// Returns a master that is Ready and has not refused access to the repository, or NULL.
+static const char *other_master(const operation_plan_t *p, const char *except) {
+    for (size_t i = 0; i < p->view->masters_len; i++) {
+        const char *name = p->view->masters[i];
+        if (!streq(name, except) && cluster_ready_node(p->cluster, name) &&
+            !plan_find(p, PLAN_TEXT(p, ASK_STEP "%s", name)))
+            return name;
+    }
+    return NULL;
+}
+
+static Steps__Step *master_step(const operation_plan_t *p, const char *master,
+                                Steps__Step__Action action) {
+    Steps__Step *step = plan_node_step(p, master, action);
+    step->backup = msg_new(p->arena, &steps__backup__descriptor);
+    step->backup->name = p->view->op->metadata->name;
+    step->backup->is_scheduled = spec_of(p)->scheduled;
+    step->backup->reuses_file = spec_of(p)->reusefile;
+    step->backup->is_local = spec_of(p)->localonly;
+    step->backup->repository = repository_of(p);
+    step->backup->sent_name = or_empty(step_result(plan_find(p, UPLOAD_STEP))->backup);
+    step->backup->verifies_all = spec_of(p)->verifyonly;
+    step->backup->accepted_losses = spec_of(p)->acceptedlosses;
+    step->backup->n_accepted_losses = spec_of(p)->n_acceptedlosses;
+    return step;
+}
+
+// Returns the step once it has ended.
+static const Operations__OperationStep *try_on_master(operation_plan_t *p, const char *name,
+                                                      Steps__Step__Action action) {
+    Steps__Step *step = master_step(p, p->status->node, action);
+    step->silence_ms = FILE_SILENCE_MS;
+    return plan_try(p, name, (step_request_t){.step = step});
+}
+
+// Each master has its own settings, so none stands in for another: it might not encrypt, or send
+// nothing away.
+static bool write_file(operation_plan_t *p) {
+    if (!plan_choose_master(p, spec_of(p)->node, "each master has its own settings for backups"))
+        return false;
+    const Operations__OperationStep *step =
+        try_on_master(p, WRITE_STEP, STEPS__STEP__ACTION__WRITE_BACKUP);
+    return step && (step_has_succeeded(step) || plan_fail(p, "%s", step->message));
+}
+
+static bool needs_no_room(const operation_plan_t *p) {
+    return !step_result(plan_find(p, WRITE_STEP))->present;
+}
+
+// After a failure the backup goes on, and its Recording reports what is wrong.
+static bool make_room(operation_plan_t *p) {
+    return try_on_master(p, ROOM_STEP, STEPS__STEP__ACTION__MAKE_ROOM);
+}
+
+static bool send_file(operation_plan_t *p) {
+    const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
+    const Operations__OperationStep *upload = NULL, *hook = NULL;
+    if (!is_empty(file->repository)) {
+        upload = try_on_master(p, UPLOAD_STEP, STEPS__STEP__ACTION__UPLOAD_BACKUP);
+        if (!upload) return false;
+    }
+    if (file->hook && !(hook = try_on_master(p, HOOK_STEP, STEPS__STEP__ACTION__RUN_HOOK)))
+        return false;
+    if (upload && !step_has_succeeded(upload)) return plan_fail(p, "%s", upload->message);
+    if (hook && !step_has_succeeded(hook)) plan_note_failure(p, hook->message);
+    // A hook that keeps failing is repeated every ten minutes, which must not freeze pods.
+    p->gives_up = !upload || (spec_of(p)->reusefile && !is_empty(p->status->outcome));
+    return true;
+}
+
+// ---- one group ----------------------------------------------------------------------------------
+static bool is_running(const Operations__OperationVolume *v) {
+    return streq(or_empty(v->state), OPERATION_RUNNING);
+}
+
+static const Operations__OperationVolume *first_running(const operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (is_running(v)) return v;
+    return NULL;
+}
+
+static backup_scope_t scope_of(const operation_plan_t *p) {
+    const Operations__StepResult *upload = step_result(plan_find(p, UPLOAD_STEP));
+    return (backup_scope_t){.repository = repository_of(p),
+                            .file_wall_ms = upload->timemillis ? upload->timemillis : INT64_MAX,
+                            .fresh_wall_ms = upload->freshmillis};
+}
+
+// Returns the limit for the copy of the running group, and for all commands of its pods.
+static int64_t share_ms(const operation_plan_t *p) {
+    const Operations__OperationVolume *running = first_running(p);
+    return backup_groups_share_ms(p->view, p->status, scope_of(p),
+                                  or_empty(running ? running->claim : NULL));
+}
+
+static void begin_group(operation_plan_t *p, backup_group_t group) {
+    int32_t number = 1;
+    PLAN_EACH_VOLUME(p, v) if (v->group >= number) number = v->group + 1;
+    for (size_t i = 0; i < group.len; i++) {
+        const char *name = group.at[i]->metadata->name;
+        Operations__OperationVolume *own = NULL;
+        PLAN_EACH_VOLUME(p, v) if (streq(v->name, name)) own = v;
+        if (!own) own = plan_add_volume(p, name, local_volume_claim(p->arena, group.at[i]));
+        own->has_group = true;
+        own->group = number;
+        own->state = OPERATION_RUNNING;
+        own->message = NULL;
+        own->result = NULL;
+        own->folder = volume_local_folder(group.at[i]);
+        own->node =
+            group.node && node_is_ready(group.node->status) ? group.node->metadata->name : NULL;
+    }
+}
+
+// A repository on the volume's own machine may be made again: the volume may have moved. The master
+// adds those that its catalog has.
+static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
+    const char *repository = repository_of(p);
+    PLAN_EACH_VOLUME(p, v) {
+        const Core__PersistentVolume *volume =
+            is_running(v) ? object_list_find(p->cluster->volumes, "", v->name) : NULL;
+        if (!volume) continue;
+        local_volume_add_to_step(p->arena, step, volume)->has_had_copies =
+            streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), repository) &&
+            !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY) &&
+            !catalog_is_accepted(spec_of(p)->acceptedlosses, spec_of(p)->n_acceptedlosses,
+                                 catalog_name_of(p->arena, or_empty(v->folder)));
+    }
+}
+
+static bool may_create_repository(const Steps__Step *step) {
+    for (size_t i = 0; i < step->n_volumes; i++)
+        if (!step->volumes[i]->has_had_copies) return true;
+    return false;
+}
+
+// Each master with the same backupLocation can give the passwords. But its settings may differ, so
+// only the own one may have a repository created, or older copies deleted.
+// A refusal stays in the status under another name, and the step begins anew.
+static const Operations__OperationStep *try_with_access(operation_plan_t *p, const char *name,
+                                                        Steps__Step *step) {
+    const char *own = or_empty(p->status->node);
+    const char *master = cluster_ready_node(p->cluster, own) || may_create_repository(step)
+                             ? NULL
+                             : other_master(p, own);
+    Operations__OperationStep *refused = plan_find(p, name);
+    if (master && step_has_failed_with(refused, ERR_FORBIDDEN) && other_master(p, master)) {
+        refused->name = PLAN_TEXT(p, ASK_STEP "%s", master);
+        master = other_master(p, own);
+    }
+    Steps__Step *grant = master_step(p, master ? master : own, STEPS__STEP__ACTION__GRANT_ACCESS);
+    grant->backup->keeps_all = master != NULL;
+    grant->operation = ""; // so that no node keeps its result
+    add_running_volumes(p, grant);
+    return plan_try(p, name,
+                    (step_request_t){.step = step, .grant = grant, .limit_ms = share_ms(p)});
+}
+
+// A copy that depends on a command stays a draft until it is known that the command has held.
+static const Operations__OperationStep *copy_group(operation_plan_t *p, const char *node) {
+    Steps__Step *request = plan_node_step(p, node, STEPS__STEP__ACTION__COPY_VOLUMES);
+    add_running_volumes(p, request);
+    backup_hooks_add_unfrozen(p, request);
+    request->leaves_drafts = request->n_unfrozen_pods || !backup_hooks_have_held(p);
+    return try_with_access(p, COPY_STEP, request);
+}
+
+// Returns the last step of the copy, once it has ended.
+static const Operations__OperationStep *finish_copy(operation_plan_t *p,
+                                                    const Operations__OperationStep *copy) {
+    const Operations__StepResult *result = step_result(copy);
+    if (!step_has_succeeded(copy) || !result->n_snapshots || !backup_hooks_have_held(p))
+        return copy;
+    Steps__Step *request =
+        plan_node_step(p, or_empty(copy->node), STEPS__STEP__ACTION__FINISH_COPY);
+    add_running_volumes(p, request);
+    request->drafts = result->snapshots;
+    request->n_drafts = result->n_snapshots;
+    return try_with_access(p, FINISH_STEP, request);
+}
+
+static const char *annotations_of(const operation_plan_t *p, const Operations__StepResult *copy,
+                                  const char *failure) {
+    char now[TIME_TEXT_MAX];
+    if (failure) return json_printf(p->arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure);
+    return json_printf(p->arena,
+                       "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY "':'%s','" BACKUP_PLACE_KEY
+                       "':'%s','" BACKUP_IS_NEAR_KEY "':%s,'" BACKUP_IS_TORN_KEY "':%s",
+                       rfc3339_of_ms(p->view->now_wall_ms, now), repository_of(p),
+                       copy->ownmachine ? "\"true\"" : "null", copy->torn ? "\"true\"" : "null");
+}
+
+static const Operations__OperationStep *annotate(operation_plan_t *p, const char *step,
+                                                 const char *volume, const char *annotations) {
+    return plan_try(p, step,
+                    (step_request_t){.kind = &persistentvolume_kind,
+                                     .name = volume,
+                                     .patience_ms = RECORD_MS,
+                                     .patch =
+                                         json_printf(p->arena, "{'metadata':{'annotations':{%s}}}",
+                                                     annotations)});
+}
+
+static const char *describe_copy(const operation_plan_t *p, const Operations__StepResult *copy,
+                                 const Operations__OperationStep *annotated) {
+    text_t text = {.arena = p->arena};
+    text_addf(&text, "copied, frozen for %lld ms", (long long)copy->frozenmillis);
+    if (copy->torn) text_add(&text, ", but NOT of one moment: a program kept writing");
+    if (!is_empty(copy->note)) text_addf(&text, "; %.*s", FAILURE_MAX_BYTES, copy->note);
+    if (!step_has_succeeded(annotated))
+        text_addf(&text, "; that is not recorded: %.*s", FAILURE_MAX_BYTES, annotated->message);
+    return text_str(&text);
+}
+
+// The status has one for each volume, so it keeps only what the catalog needs.
+static Operations__StepResult *essence_of(arena_t *arena, const Operations__StepResult *copy) {
+    Operations__StepResult *kept = msg_new(arena, &operations__step_result__descriptor);
+    kept->timemillis = copy->timemillis;
+    kept->ownmachine = copy->ownmachine;
+    kept->torn = copy->torn;
+    operation_complete_result(kept);
+    return kept;
+}
+
+static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
+                      const char *failure) {
+    PLAN_EACH_VOLUME(p, v)
+    if (is_running(v) && !annotate(p, PLAN_TEXT(p, ANNOTATE "%s", v->name), v->name,
+                                   annotations_of(p, copy, failure)))
+        return false;
+    PLAN_EACH_VOLUME(p, v) {
+        if (!is_running(v)) continue;
+        const Operations__OperationStep *annotated =
+            plan_find(p, PLAN_TEXT(p, ANNOTATE "%s", v->name));
+        v->state = failure ? OPERATION_FAILED : OPERATION_SUCCEEDED;
+        v->result = failure ? NULL : essence_of(p->arena, copy);
+        v->message =
+            problem_escape(p->arena, failure ? PLAN_TEXT(p, "%.*s", FAILURE_MAX_BYTES, failure)
+                                             : describe_copy(p, copy, annotated));
+        plan_drop(p, annotated);
+    }
+    plan_drop(p, plan_find(p, COPY_STEP));
+    plan_drop(p, plan_find(p, FINISH_STEP));
+    plan_drop(p, plan_find(p, STOP_STEP));
+    (void)backup_hooks_drop_done(p);
+    return true;
+}
+
+static bool run_group(operation_plan_t *p, const char *node) {
+    if (is_empty(node)) return end_group(p, step_result(NULL), "its node is not Ready");
+    if (!plan_find(p, FINISH_STEP)) backup_hooks_check_restarts(p);
+    if (!plan_find(p, COPY_STEP)) {
+        if (!backup_hooks_begin(p, share_ms(p))) return false;
+        const char *failure = backup_hooks_failure(p);
+        if (failure) { // so that the commands do not begin again
+            Operations__OperationStep *skipped = plan_add_done(p, COPY_STEP);
+            skipped->state = OPERATION_FAILED;
+            skipped->message = failure;
+        }
+    }
+    const Operations__OperationStep *copy = copy_group(p, node);
+    if (!copy) return false;
+    // It may have failed only here, as by its time limit. It must not outlast the pods' commands.
+    if (!step_has_succeeded(copy) && !step_was_unreachable(copy) && !is_empty(copy->node) &&
+        !plan_try(p, STOP_STEP,
+                  (step_request_t){.step =
+                                       plan_node_step(p, copy->node, STEPS__STEP__ACTION__STOP)}))
+        return false;
+    if (!backup_hooks_end(p, share_ms(p))) return false;
+    const Operations__OperationStep *last = finish_copy(p, copy);
+    return last && end_group(p, step_result(copy),
+                             step_has_succeeded(last) ? backup_hooks_failure(p) : last->message);
+}
+
+// ---- all volumes --------------------------------------------------------------------------------
+static bool record_choices(operation_plan_t *p) {
+    size_t at = 0;
+    for (const Core__PersistentVolume *volume; (volume = backup_groups_next_choice(p->view, &at));)
+        if (!annotate(p, PLAN_TEXT(p, "record the choice of %s", volume->metadata->name),
+                      volume->metadata->name,
+                      local_volume_opts_out(&volume->base) ? "\"" BACKUP_OPT_OUT_KEY "\":null"
+                                                           : "\"" BACKUP_OPT_OUT_KEY
+                                                             "\":\"false\""))
+            return false;
+    return true;
+}
+
+static bool may_return(const operation_plan_t *p, const Core__Node *node) {
+    const Core__NodeCondition *ready = node ? node_condition(node->status, "Ready") : NULL;
+    const int64_t since_ms =
+        ready ? p->view->now_wall_ms - time_wall_ms(ready->lasttransitiontime) : 0;
+    return ready && !node_is_ready(node->status) && since_ms >= 0 && since_ms < RETURN_MS;
+}
+
+static void note_failed_volumes(operation_plan_t *p) {
+    const Operations__OperationVolume *first = NULL;
+    size_t failed = 0;
+    PLAN_EACH_VOLUME(p, v) if (streq(v->state, OPERATION_FAILED) && !failed++) first = v;
+    if (first)
+        plan_note_failure(p, PLAN_TEXT(p, "%zu of %zu volumes are not copied: %s: %s", failed,
+                                       p->status->n_volumes, first->claim, first->message));
+}
+
+static bool copy_volumes(operation_plan_t *p) {
+    if (!p->status->n_volumes && !record_choices(p)) return false;
+    for (;;) {
+        const Operations__OperationVolume *running = first_running(p);
+        if (running && !run_group(p, running->node)) return false;
+        const backup_group_t group = backup_groups_next(p->view, p->status, scope_of(p));
+        if (!group.len) break;
+        if (may_return(p, group.node))
+            return plan_wait(p, PLAN_TEXT(p, "node %s", group.node->metadata->name));
+        begin_group(p, group);
+    }
+    note_failed_volumes(p);
+    return true;
+}
+
+// ---- the catalog --------------------------------------------------------------------------------
+static void add_outcomes(const operation_plan_t *p, Steps__Step *step) {
+    const backup_group_t fresh = backup_groups_fresh(p->view, p->status, scope_of(p));
+    step->volumes = ARENA_ARRAY(p->arena, Steps__Volume *, p->status->n_volumes + fresh.len + 1);
+    for (size_t i = 0; i < p->status->n_volumes + fresh.len; i++) {
+        Steps__Volume *volume = msg_new(p->arena, &steps__volume__descriptor);
+        Operations__OperationVolume *tried =
+            i < fresh.len ? NULL : p->status->volumes[i - fresh.len];
+        volume->outcome = tried;
+        volume->folder = or_empty(tried ? tried->folder : volume_local_folder(fresh.at[i]));
+        volume->claim = tried ? tried->claim : local_volume_claim(p->arena, fresh.at[i]);
+        if (*volume->folder) step->volumes[step->n_volumes++] = volume;
+    }
+}
+
+static bool verifies_only(const operation_plan_t *p) { return spec_of(p)->verifyonly; }
+
+// A loss in one repository does not put off the verification of the others.
+static bool needs_no_verification(const operation_plan_t *p) {
+    const Operations__OperationStep *recorded = plan_find(p, RECORD_STEP);
+    const bool has_catalog =
+        step_has_succeeded(recorded) || step_has_failed_with(recorded, ERR_CORRUPT);
+    return !verifies_only(p) && !(has_catalog && step_result(recorded)->present &&
+                                  streq(or_empty(recorded->node), or_empty(p->status->node)));
+}
+
+// Another master that stands in deletes nothing, since its settings may differ. If none does, the
+// next backup adopts the copies.
+static bool record_copies(operation_plan_t *p) {
+    const char *own = or_empty(p->status->node);
+    const char *other = cluster_ready_node(p->cluster, own) ? NULL : other_master(p, own);
+    Steps__Step *request = master_step(p, other ? other : own, STEPS__STEP__ACTION__RECORD_COPIES);
+    request->backup->keeps_all = other != NULL;
+    request->silence_ms = FILE_SILENCE_MS;
+    add_outcomes(p, request);
+    const Operations__OperationStep *step =
+        plan_try(p, RECORD_STEP, (step_request_t){.step = request});
+    // A verification that follows reports each problem that it leaves.
+    if (step && !step_has_succeeded(step) && needs_no_verification(p))
+        plan_note_failure(p, step->message);
+    return step;
+}
+
+static bool verify_copies(operation_plan_t *p) {
+    if (!plan_choose_master(p, spec_of(p)->node, "each master has its own settings for backups"))
+        return false;
+    const Operations__OperationStep *step =
+        try_on_master(p, VERIFY_STEP, STEPS__STEP__ACTION__VERIFY_COPIES);
+    if (step && !step_has_succeeded(step)) plan_note_failure(p, step->message);
+    return step;
+}
+
+// ---- the end ------------------------------------------------------------------------------------
+static bool is_sent(const operation_plan_t *p) {
+    const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
+    return (!file->hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
+           (is_empty(file->repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
+}
+
+// A verification that is given up takes nothing from the backup before it.
+static bool is_done(const operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (!streq(v->state, OPERATION_SUCCEEDED)) return false;
+    return streq(or_empty(p->status->outcome), OPERATION_CANCELLED) && is_sent(p) &&
+           step_has_succeeded(plan_find(p, RECORD_STEP));
+}
+
+// A typed backup that has written no file has changed nothing, and its user has seen that. Only the
+// environment that its verb has left must be deleted.
+static bool record_outcome(operation_plan_t *p) {
+    const Operations__OperationStep *file = plan_find(p, WRITE_STEP);
+    const char *outcome = or_empty(p->status->outcome);
+    const bool is_of_verb = object_label(&p->view->op->base, OPERATION_CREATOR);
+    const bool has_failed = streq(outcome, OPERATION_FAILED);
+    const bool counts =
+        file && (step_has_succeeded(file) || spec_of(p)->scheduled || (!is_of_verb && has_failed));
+    if (streq(outcome, OPERATION_ABANDONED) || !(counts || (is_of_verb && !spec_of(p)->scheduled)))
+        return true;
+    Steps__Step *step = master_step(p, or_empty(file ? p->status->node : spec_of(p)->node),
+                                    STEPS__STEP__ACTION__RECORD_BACKUP);
+    step->backup->keeps_outcome = !counts;
+    step->backup->failure = *outcome && !is_done(p) ? p->status->message : "";
+    step->backup->is_sent = is_sent(p);
+    step->backup->has_file = step_has_succeeded(file);
+    bool lacks_copies = step_has_failed_with(plan_find(p, RECORD_STEP), ERR_CORRUPT) ||
+                        step_has_failed_with(plan_find(p, VERIFY_STEP), ERR_CORRUPT);
+    PLAN_EACH_VOLUME(p, v) lacks_copies |= streq(v->state, OPERATION_FAILED);
+    step->backup->lacks_copies = lacks_copies && has_failed && is_sent(p);
+    const Operations__OperationStep *recorded =
+        plan_try(p, "record the outcome", (step_request_t){.step = step, .patience_ms = RECORD_MS});
+    if (recorded && !step_has_succeeded(recorded) && !step_was_unreachable(recorded))
+        plan_note_failure(p, recorded->message);
+    return recorded;
+}
+
+static bool release(operation_plan_t *p) {
+    if (!step_has_succeeded(plan_find(p, verifies_only(p) ? VERIFY_STEP : WRITE_STEP)) ||
+        !is_sent(p) || first_running(p))
+        plan_note_failure(p, PLAN_STEPS_MISSING);
+    PLAN_EACH_VOLUME(p, v) if (is_running(v)) v->state = OPERATION_CANCELLED;
+    if (CANARY(BACKUP_SKIPS_UNLOCK)) return true;
+    if (!backup_hooks_end(p, share_ms(p)) || !record_outcome(p)) return false;
+    const char *node = backup_hooks_drop_done(p);
+    return !node || plan_wait(p, PLAN_TEXT(p, "node %s, to run " BACKUP_HOOK_AFTER, node));
+}
+
+static void report(const operation_plan_t *p, problems_t *out) {
+    PROBLEMS_REPORT(out, PROBLEM_BACKUP_FAILED, .name = p->status->node,
+                    .cause = p->status->message);
+    PLAN_EACH_VOLUME(p, v)
+    if (streq(v->state, OPERATION_FAILED) && out->len <= PROBLEM_LINES_PER_ID_MAX)
+        PROBLEMS_REPORT(out, PROBLEM_COPY_FAILED, .name = v->claim, .cause = v->message);
+}
+
+static const operation_phase_t phases[] = {
+    {.name = "Writing", .run = write_file, .is_skipped = verifies_only},
+    {.name = "Pruning",
+     .run = make_room,
+     .is_skipped = needs_no_room,
+     .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
+    {.name = "Sending", .run = send_file, .is_skipped = verifies_only, .locks = LOCK_REPOSITORY},
+    {.name = "Copying",
+     .run = copy_volumes,
+     .is_skipped = verifies_only,
+     .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
+    {.name = "Recording",
+     .run = record_copies,
+     .is_skipped = verifies_only,
+     .locks = LOCK_REPOSITORY | LOCK_VOLUMES},
+    {.name = "Verifying",
+     .run = verify_copies,
+     .is_skipped = needs_no_verification,
+     .locks = LOCK_REPOSITORY},
+    {.name = OPERATION_RELEASING, .run = release, .locks = LOCK_VOLUMES, .ignores_cancel = true},
+    {0},
+};
+
+const operation_type_t backup_type = {.type = &operations__backup__descriptor,
+                                      .phases = phases,
+                                      .report = report};

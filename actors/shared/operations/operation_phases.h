@@ -1,0 +1,93 @@
+// operation_phases - what the plan of one kind is made of. Private to this folder.
+//
+// A phase is a function that is called again and again. It names its steps in order, and returns
+// false at the first one that has not succeeded:
+//
+//     if (!plan_do(p, "fence", fence)) return false;
+//     if (has_pods(p)) return plan_poll(p, 100);
+//     return plan_do(p, "copy", copy);
+//
+// A step that has ended is not performed again: its name finds it in the status.
+#pragma once
+#include "actors/shared/operations/operation_plan.h"
+#include "actors/shared/problems/problem.h"
+#include "runtime/base/canary.h"
+
+enum { LOCK_REPOSITORY = 1, LOCK_VOLUMES = 2, LOCK_MACHINES = 4 };
+
+typedef struct {
+    const operation_view_t *view;
+    arena_t *arena;
+    const cluster_objects_t *cluster;
+    Operations__OperationStatus *status; // the next one
+    int64_t quiet_ms;                    // since a step has ended or the phase has begun, at least
+    // The results of the phase:
+    const Operations__OperationStep *asked; // the running step that it has named
+    step_request_t request;
+    const char *waiting_for;
+    int64_t again_ms;
+    bool gives_up;
+} operation_plan_t;
+
+typedef struct {
+    const char *name;
+    bool (*run)(operation_plan_t *p); // returns true when the phase is done
+    unsigned locks;
+    bool ignores_cancel;
+    bool (*is_skipped)(const operation_plan_t *p); // so it waits for no lock; may be NULL
+} operation_phase_t;
+
+typedef struct {
+    const ProtobufCMessageDescriptor *type;
+    const operation_phase_t *phases; // ends with {0}; one is OPERATION_RELEASING
+    void (*report)(const operation_plan_t *p, problems_t *out); // after a failure
+} operation_type_t;
+extern const operation_type_t backup_type, move_type, restore_type, upgrade_type;
+
+#define PLAN_STOP_STEP "stop the last step" // the first one of Releasing, if its node is Ready
+
+// ---- steps (operation_steps.c) ------------------------------------------------------------------
+Steps__Step *plan_node_step(const operation_plan_t *p, const char *node,
+                            Steps__Step__Action action);
+// Returns the step if it has begun, else NULL.
+Operations__OperationStep *plan_find(const operation_plan_t *p, const char *name);
+// Begins the step if it is new. Returns it once it has succeeded or failed, else NULL.
+const Operations__OperationStep *plan_try(operation_plan_t *p, const char *name,
+                                          step_request_t request);
+// The same, but a failure gives the operation up, and returns NULL.
+const Operations__OperationStep *plan_do(operation_plan_t *p, const char *name,
+                                         step_request_t request);
+// Sets `node` of the status to the named master, or to the only one. `why_named` explains a
+// failure.
+bool plan_choose_master(operation_plan_t *p, const char *named, const char *why_named);
+// Adds a step that has nothing to do.
+Operations__OperationStep *plan_add_done(operation_plan_t *p, const char *name);
+void plan_drop(operation_plan_t *p, const Operations__OperationStep *step);
+bool step_has_succeeded(const Operations__OperationStep *step); // it may be NULL
+bool step_has_failed_with(const Operations__OperationStep *step, err_t err);
+bool step_was_unreachable(const Operations__OperationStep *step); // it has failed for that reason
+// Returns true if it has ended without its node: it was cancelled, or a master has refused the
+// passwords for its repetition.
+bool step_may_still_run(const Operations__OperationStep *step);
+const Operations__StepResult *step_result(const Operations__OperationStep *step); // never NULL
+// Applies the shell's knowledge to the running step.
+void plan_take_progress(operation_plan_t *p);
+// Marks the running step as cancelled if the phase has not named it.
+void plan_cancel_unasked(operation_plan_t *p);
+
+// ---- other results; all return false ------------------------------------------------------------
+bool plan_poll(operation_plan_t *p, int64_t again_ms); // it keeps its locks
+bool plan_wait(operation_plan_t *p, const char *what); // others may run meanwhile
+PRINTF_LIKE(2, 3) bool plan_fail(operation_plan_t *p, const char *format, ...);
+// Records a failure, but the operation goes on.
+void plan_note_failure(operation_plan_t *p, const char *cause);
+// Releasing checks that the work is done. This is the cause if no other one is noted.
+#define PLAN_STEPS_MISSING "its status lacks steps; it may have been edited"
+
+Operations__OperationVolume *plan_add_volume(operation_plan_t *p, const char *name,
+                                             const char *claim);
+#define PLAN_EACH_VOLUME(p, v)                                                                \
+    for (Operations__OperationVolume **v##_at = (p)->status->volumes, *v; /* NOLINT */        \
+         v##_at && v##_at < (p)->status->volumes + (p)->status->n_volumes && ((v) = *v##_at); \
+         v##_at++)
+#define PLAN_TEXT(p, ...) arena_printf((p)->arena, __VA_ARGS__)

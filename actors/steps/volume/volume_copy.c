@@ -1,0 +1,239 @@
+// volume_copy - copies volumes of this node to their repositories, as they were at one moment.
+//
+//     with a local copy:  volume_copy_local.c
+//     without one:        restic ─► freeze ─► restic again, for the differences ─► thaw
+#include "actors/kubelet/pod/plan/pod_config.h"
+#include "actors/kubelet/replicas/replica_files.h"
+#include "actors/kubelet/volumes/file_sync.h"
+#include "actors/kubelet/volumes/volume_folders.h"
+#include "actors/kubelet/volumes/volume_image.h"
+#include "actors/kubelet/volumes/volume_sweep.h"
+#include "actors/shared/host/needed_disks.h"
+#include "actors/shared/restic/restic_locks.h"
+#include "actors/shared/volumes/local_volume.h"
+#include "actors/steps/volume/volume_copier.h"
+#include "actors/steps/volume/volume_history.h"
+#include "actors/steps/volume/volume_stage.h"
+#include "actors/steps/volume/volume_steps.h"
+#include "runtime/api/message/repeated.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/fs.h"
+#include "runtime/io/disk_health.h"
+#include "runtime/io/tree_remove.h"
+#include <fcntl.h>
+#include <unistd.h>
+
+// ---- preparing ----------------------------------------------------------------------------------
+// A folder that is missing may be on a disk that is not mounted.
+static err_t check_location(const volume_copier_t *c, why_t *why) {
+    const char *folder = c->step->request->access->location;
+    if (*folder != '/') return ERR_OK;
+    if (access(folder, F_OK))
+        return why_set(why, ERR_NOT_FOUND, "the folder %s is missing there; mount or make it",
+                       folder);
+    c->step->result->ownmachine = !disk_is_remote(folder);
+    return ERR_OK;
+}
+
+static err_t add_volume(volume_copier_t *c, why_t *why) {
+    const size_t index = c->len++;
+    const Steps__Volume *request = c->step->request->volumes[index];
+    copied_volume_t *v = &c->at[index];
+    const char *name = request->folder;
+    *v = (copied_volume_t){.restic = volume_step_restic(c->step, index),
+                           .name = name,
+                           .owner = request->owner,
+                           .files = volume_step_folder(c->step, index)};
+    v->unmount_file =
+        replica_files_of(c->arena, c->step->node.data, c->step->node.run, name).unmount;
+    (void)unlink(v->unmount_file);
+    if (fs_is_missing(v->files))
+        return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
+                       v->files);
+    err_t err = volume_folders_check_own_disk(v->files, why);
+    const bool is_sized = request->bytes;
+    const char *root = arena_printf(c->arena, "%s/" VOLUMES_FOLDER, c->step->node.data);
+    if (!err && !is_sized) err = volume_sweep_check_not_copy(root, name, why);
+    if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
+    if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
+    if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
+    if (!err) err = restic_snapshots_open(&v->restic, &v->others, why);
+    if (!err) err = volume_history_check(c->step, index, v->files, v->others, why);
+    if (!err) v->history_tag = volume_history_advance(c->step, index, v->files, v->others);
+    return err;
+}
+
+// Each copy would contain all earlier ones. This finds the servers that store objects as files.
+static err_t check_not_location(const volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        if (!err && volume_stage_has_folder(arena_printf(c->arena, "/%s/keys", v->restic.name)))
+            err = why_set(why, ERR_CONFLICT,
+                          "%s contains its own backup repository, so its copies would fill the "
+                          "disk. Type `troupectl annotate pv %s " BACKUP_OPT_OUT_KEY "=never`",
+                          v->owner, v->restic.volume ? v->restic.volume : v->name);
+    }
+    (void)!volume_stage_show(NULL, NULL);
+    return err;
+}
+
+// ---- the ways -----------------------------------------------------------------------------------
+static err_t run_restic(const volume_copier_t *c, copied_volume_t *v, why_t *why) {
+    const err_t err = volume_stage_show(v->files, why);
+    return err ? err : volume_copier_send(c, v, why);
+}
+
+// The probe is read through the stage, as the volumes are. Linux before 5.18 refuses a reflink from
+// another mount.
+static bool has_reflinks(const volume_copier_t *c) {
+    for (size_t i = 0; i < c->len; i++)
+        if (needed_disks_device(c->at[i].files) != needed_disks_device(c->copies)) return false;
+    if (fs_write(arena_printf(c->arena, "%s/probe", c->copies), "x", 1, nullptr) ||
+        volume_stage_show(c->copies, nullptr))
+        return false;
+    CLEANUP(close_fdp) int from = open(VOLUME_STAGE "/probe", O_RDONLY | O_CLOEXEC);
+    CLEANUP(close_fdp) int to = open(c->copies, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+    return from >= 0 && to >= 0 && !file_sync_clone(from, to);
+}
+
+// Less is left to write during the freeze, and pages of mapped files become clean.
+static void flush(const volume_copier_t *c) {
+    for (size_t i = 0; i < c->len; i++) (void)!fs_sync_disk(c->at[i].files, NULL);
+}
+
+static err_t find_changes(volume_copier_t *c, int64_t since_wall_ms, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        c->has_changed |= !err && volume_stage_has_changed(since_wall_ms);
+    }
+    return err;
+}
+
+static err_t mark_changed(volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        if (!err) err = volume_stage_mark_changed(c->start_wall_ms, why);
+    }
+    return err;
+}
+
+// The pod of a Job may start and end within the pass, so that no freeze has covered it.
+static err_t copy_differences(volume_copier_t *c, void *unused, why_t *why) {
+    err_t err = mark_changed(c, why);
+    const int64_t began_wall_ms = clock_wall_ms();
+    EACH_VOLUME(c, v) {
+        v->id = NULL;
+        err = run_restic(c, v, why);
+        if (err == ERR_NOT_FOUND && volume_copier_has_unfrozen_pods(c) && !is_empty(v->id))
+            err = ERR_OK;
+    }
+    if (!err) err = find_changes(c, began_wall_ms, why);
+    return err || !volume_copier_has_unfrozen_pods(c) ? err : mark_changed(c, why);
+}
+
+static err_t copy_twice(volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = run_restic(c, v, why);
+        if (!is_empty(v->id)) err = ERR_OK; // the second pass reads the files that are missing
+    }
+    return err ? err : volume_copier_freeze_until_still(c, copy_differences, NULL, why);
+}
+
+// Pods with commands are not frozen, so they need no local copy.
+static err_t make_drafts(volume_copier_t *c, why_t *why) {
+    why_t reason;
+    err_t err = why_set(&reason, ERR_UNSUPPORTED, "backupLocalCopy is off");
+    if (volume_copier_has_unfrozen_pods(c) && !volume_copier_has_pods_to_freeze(c))
+        return copy_twice(c, why);
+    c->has_reflinks = has_reflinks(c);
+    if (c->has_reflinks || c->step->request->access->copies_locally)
+        err = volume_copy_local(c, &reason);
+    if (err != ERR_UNSUPPORTED) return err ? why_set(why, err, "%s", reason.text) : ERR_OK;
+    err = ERR_OK; // a restic that was killed for room has left its lock
+    EACH_VOLUME(c, v) if (v->id) err = restic_locks_clear(&v->restic, why);
+    if (!err) err = copy_twice(c, why);
+    if (!c->has_frozen) return err;
+    c->step->result->note =
+        arena_printf(c->arena,
+                     "the freeze waits for the backup repository without a local copy (%.100s)",
+                     reason.text);
+    return err == ERR_TIMEOUT ? why_wrap(why, err, "%s", c->step->result->note) : err;
+}
+
+// ---- the step -----------------------------------------------------------------------------------
+static restic_retention_t retention_of(const volume_copier_t *c, const copied_volume_t *v) {
+    const Steps__Access *access = c->step->request->access;
+    const char *folder = c->step->request->volumes[v - c->at]->folder;
+    if (access->n_own_folders && !REPEATED_HAS(access, own_folders, folder))
+        return (restic_retention_t){.count = RESTIC_KEEP_ALL};
+    return (restic_retention_t){.count = access->keep, .is_default = access->keep_is_default};
+}
+
+// All copies must be whole first. Otherwise a failed prune would let a restore mix two backups.
+static err_t prune_all(const volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v)
+    err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, retention_of(c, v), why);
+    return err;
+}
+
+static err_t copy_all(volume_copier_t *c, why_t *why) {
+    Operations__StepResult *result = c->step->result;
+    for (size_t i = 0; i < c->len; i++)
+        restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others,
+                              retention_of(c, &c->at[i]));
+    c->start_wall_ms = clock_wall_ms();
+    volume_copier_take_moment(c);
+    flush(c);
+    err_t err = make_drafts(c, why);
+    (void)!volume_stage_show(NULL, NULL); // a replicated volume cannot move while it is shown
+    result->frozenmillis = c->frozen_ms;
+    result->torn = c->has_changed;
+    result->timemillis = c->moment_wall_ms;
+    if (c->step->request->leaves_drafts) {
+        result->snapshots = ARENA_ARRAY(c->arena, const char *, c->len + 1);
+        EACH_VOLUME(c, v) result->snapshots[result->n_snapshots++] = v->id;
+        return err;
+    }
+    EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);
+    return err ? err : prune_all(c, why);
+}
+
+err_t volume_step_copy(const node_step_t *step, why_t *why) {
+    const size_t len = step->request->n_volumes;
+    volume_copier_t c = {.step = step,
+                         .arena = step->arena,
+                         .at = ARENA_ARRAY(step->arena, copied_volume_t, len + 1),
+                         .copies = arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data)};
+    err_t err = check_location(&c, why);
+    c.pods_cgroup =
+        all_pods_cgroup(&(kubelet_args_t){.cgroup_root = step->node.cgroup_root}, c.arena);
+    if (!err) err = volume_stage_lock(c.arena, &step->node, why);
+    if (err) return err;
+    c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->node.data));
+    while (!err && c.len < len) err = add_volume(&c, why);
+    if (!err) err = volume_stage_enter(c.arena, &step->node, why);
+    if (!err) err = check_not_location(&c, why);
+    if (!err) err = copy_all(&c, why);
+    (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);
+    return err;
+}
+
+err_t volume_step_finish(const node_step_t *step, why_t *why) {
+    const Steps__Step *request = step->request;
+    volume_copier_t c = {.step = step,
+                         .at = ARENA_ARRAY(step->arena, copied_volume_t, request->n_volumes + 1)};
+    err_t err = ERR_OK;
+    for (; !err && c.len < request->n_volumes; c.len++) {
+        copied_volume_t *v = &c.at[c.len];
+        v->restic = volume_step_restic(step, c.len);
+        v->restic.has_had_copies = true;
+        err = restic_snapshots_finish_one_of(&v->restic, request->drafts, request->n_drafts,
+                                             &v->others, why);
+    }
+    return err ? err : prune_all(&c, why);
+}

@@ -1,0 +1,21 @@
+// volume_steps - the steps COPY_VOLUMES, FINISH_COPY and FETCH_VOLUME of steps.proto.
+#pragma once
+#include "actors/kubelet/volumes/volume_mirror.h"
+#include "actors/kubelet/volumes/volume_restore.h"
+#include "actors/shared/operations/node_step.h"
+#include "actors/shared/restic/restic.h"
+
+#define VOLUME_HOST "troupe" // in a volume's snapshots, whatever its node
+
+err_t volume_step_copy(const node_step_t *step, why_t *why) MUST_USE;
+err_t volume_step_finish(const node_step_t *step, why_t *why) MUST_USE;
+err_t volume_step_fetch(const node_step_t *step, why_t *why) MUST_USE;
+
+// `index` is that of a volume in the request.
+restic_t volume_step_restic(const node_step_t *step, size_t index);
+const char *volume_step_folder(const node_step_t *step, size_t index);
+// Returns the claim that gets the data of the first volume.
+volume_target_t volume_step_target(const node_step_t *step);
+// Returns what the step may still take of the volumes' disk. It is negative when the step must
+// stop, which is before the node deletes its trash or evicts pods.
+mirror_size_t volume_step_room(const node_step_t *step);
