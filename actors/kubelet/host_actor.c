@@ -20,7 +20,6 @@
 // Between two slices requests of other pods are handled, and others get the processor and the disk.
 #include "actors/kubelet/cri/containerd.h"
 #include "actors/kubelet/drivers/mount_work.h"
-#include "actors/kubelet/host/cgroup_removal.h"
 #include "actors/kubelet/host/host.h"
 #include "actors/kubelet/host/host_supply.h"
 #include "actors/kubelet/host/pod_folders.h"
@@ -36,6 +35,7 @@
 #include "actors/kubelet/volumes/disk_queue.h"
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/pod_freeze.h"
+#include "actors/shared/host/cgroup_removal.h"
 #include "actors/shared/host/host_check.h"
 #include "actors/shared/host/host_repair.h"
 #include "actors/shared/host/needed_disks.h"

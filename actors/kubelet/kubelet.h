@@ -35,6 +35,7 @@
 enum { KUBELET_STEP_REQUEST_FD = 3, KUBELET_STEP_REPORT_FD };
 enum { KUBELET_STATE_SIMULATED = 501 }; // the HTTP status of that page on a simulated node
 
+#define CONTAINERD_EXTRA_FILE "containerd-extra.toml" // in the folder of registries.yaml
 #define KUBELET_ROOT_DIR "/var/lib/kubelet" // the charts of drivers assume it
 
 enum { USER_RANGE_IDS = 1 << 16 }; // user and group ids of one pod with `hostUsers: false`

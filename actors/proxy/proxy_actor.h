@@ -36,3 +36,7 @@ typedef struct {
     }
 extern const actor_def_t proxy_actor;
 extern const config_field_t proxy_config[];
+
+// The proxy runs this verb as a child process, because the kernel takes long for many services.
+#define PROXY_LOAD_VERB "load-services"
+[[nodiscard]] err_t proxy_load_services(why_t *why); // from standard input

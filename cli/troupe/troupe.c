@@ -1,7 +1,7 @@
 #include "actors/kubelet/kubelet.h"
 #include "actors/machine/install/handover.h"
 #include "actors/machine/topology/vars.h"
-#include "actors/proxy/nftables/nft_load.h"
+#include "actors/proxy/proxy_actor.h"
 #include "actors/shared/bundle/bundle.h"
 #include "actors/shared/command/dev_shell.h"
 #include "actors/steps/upgrade/upgrade_step.h"
@@ -68,7 +68,7 @@ static const cmd_t commands[] = {
     {"network", NULL, cmd_network},
     {"timeouts", NULL, cmd_timeouts},
     {"actor-process", NULL, cmd_actor_process},
-    {NFT_LOAD_VERB, NULL, cmd_load_services},
+    {PROXY_LOAD_VERB, NULL, cmd_load_services},
     {KUBELET_STATE_VERB, NULL, cmd_node_state},
     {KUBELET_STEP_VERB, NULL, cmd_node_step},
     {KUBELET_UPGRADE_VERB, NULL, upgrade_step_run},
@@ -134,7 +134,7 @@ static bool names_its_cluster(int argc, char **argv) {
 
 // In a shell of `troupe dev`, a verb acts on that cluster, or is refused (dev_shell.h).
 static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
-    static const char need_none[] = " --version actor-process dev keys simulate version " NFT_LOAD_VERB
+    static const char need_none[] = " --version actor-process dev keys simulate version " PROXY_LOAD_VERB
                                     " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " "
                                     KUBELET_STEP_VERB " ";
     static const char follow_socket[] = " api-address config draw metrics network status timeouts top ";

@@ -83,6 +83,14 @@ static bool is_common(const char *path) {
     return below(path, "runtime") || below(path, "actors/shared");
 }
 
+// An actor shows itself to the command line by one header, with its arguments and its definition.
+static bool is_inner_header(const char *path) {
+    if (!below(path, "actors") || is_common(path)) return false;
+    if (below(path, "actors/machine") || below(path, "actors/steps")) return false;
+    if (below(path, "actors/simulate")) return false;
+    return !has_suffix(path, "_actor.h") && !streq(path, "actors/kubelet/kubelet.h");
+}
+
 // proto ← runtime ← store ← actors ← cli; actors do not include each other's files.
 static void check_layer(const file_t *file, const char *included, text_t *complaints) {
     const char *path = file->path;
@@ -106,6 +114,8 @@ static void check_layer(const file_t *file, const char *included, text_t *compla
              (below(path, "actors/store") && below(included, "store"));
     } else if (below(path, "cli/troupectl"))
         ok = is_common(included) || below(included, "cli/troupectl");
+    else if (below(path, "cli"))
+        ok = !is_inner_header(included);
     if (!ok) text_addf(complaints, "%s includes %s\n", path, included);
 }
 

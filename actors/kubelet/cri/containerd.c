@@ -1,6 +1,6 @@
 #include "actors/kubelet/cri/containerd.h"
 #include "actors/kubelet/cri/containerd_extra.h"
-#include "actors/kubelet/cri/crun_version.h"
+#include "actors/shared/host/crun_version.h"
 #include "actors/kubelet/cri/shims.h"
 #include "actors/kubelet/cri/start_keeper.h"
 #include "actors/kubelet/network/cni_plugin.h"

@@ -5,8 +5,6 @@
 #include "actors/kubelet/kubelet.h"
 #include "runtime/base/text.h"
 
-#define CONTAINERD_EXTRA_FILE "containerd-extra.toml" // in the folder of registries.yaml
-
 // Adds the keys of `extra` to `config`, or replaces their values there. Keys that Troupe depends on
 // are refused. Errors name `file` and the line, and leave `config` as it was. Pure.
 err_t containerd_extra_merge(const char *file, const char *extra, text_t *config,

@@ -1,5 +1,5 @@
 #include "actors/kubelet/host/host.h"
-#include "actors/kubelet/host/cgroup_removal.h"
+#include "actors/shared/host/cgroup_removal.h"
 #include "actors/kubelet/host/payload.h"
 #include "actors/kubelet/host/subpath.h"
 #include "actors/kubelet/volumes/mounts.h"
@@ -19,7 +19,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
-enum { CGROUP2_MAGIC = 0x63677270, CPU_PERIOD_US = 100 * 1000 };
+enum { CPU_PERIOD_US = 100 * 1000 };
 #define CGROUPS HOST_CGROUPS
 
 static bool has_group(const Node__HostStep *s) { return s->owner > 0 || s->owner_is_root; }
@@ -92,11 +92,6 @@ static err_t require_path(const Node__HostStep *s, why_t *why) {
 }
 
 // ---- cgroups ----------------------------------------------------------------------------------
-bool host_has_cgroup_v2(void) {
-    struct statfs fs;
-    return statfs(CGROUPS, &fs) == 0 && fs.f_type == CGROUP2_MAGIC;
-}
-
 bool host_has_memory_cgroup(void) {
     char names[256] = "";
     if (!host_has_cgroup_v2()) return access(CGROUPS "/memory/tasks", F_OK) == 0;

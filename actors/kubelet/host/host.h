@@ -2,12 +2,12 @@
 // cgroups; and their removal. All of it may block; host_actor.c calls it on a thread of its own.
 #pragma once
 #include "actors/kubelet/host/removal.h"
+#include "actors/shared/host/cgroup_version.h"
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
 #include "troupe/node.pb-c.h"
 #include <sys/types.h>
 
-#define HOST_CGROUPS "/sys/fs/cgroup"
 #define HOST_TRASH   "pods/.removed" // below the data folder
 
 // `mounts_of`: a process in whose mount namespace file systems are mounted (containerd's, when it
@@ -27,5 +27,4 @@ err_t host_read_fd(int fd, size_t max_bytes, bool tail, text_t *out) MUST_USE;
 // Reads a file of a volume that containers can write. Links cannot lead out of the volume.
 err_t host_read_in_volume(const char *volume, const char *path, size_t max_bytes,
                           text_t *out) MUST_USE;
-bool host_has_cgroup_v2(void);
 bool host_has_memory_cgroup(void);

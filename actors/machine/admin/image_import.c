@@ -1,4 +1,5 @@
 #include "actors/machine/admin/image_import.h"
+#include "actors/kubelet/images/pull_settings.h"
 #include "actors/kubelet/images/registry.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -159,4 +160,20 @@ err_t image_import_unpack(runtime_client_t *client, const char *name, why_t *why
     client->timeout_ms = UNPACK_TIMEOUT_MS;
     return runtime_client_call(client, "ImageService/PullImage", &request.base,
                                &cri__pull_image_response__descriptor, NULL, why);
+}
+
+err_t image_import_unpack_all(const char *data_dir, const char *socket, const char *run_dir,
+                              const char *const *names, text_t *done, why_t *why) {
+    CLEANUP(arena_done) arena_t arena = {};
+    CLEANUP(close_fdp) int hold = -1;
+    err_t err = pull_settings_hold_folder(&arena, data_dir, &hold, why);
+    if (err) return err;
+    runtime_client_t client;
+    err = runtime_client_open(&client, &arena, socket, run_dir, why);
+    for (; !err && *names; names++) {
+        err = image_import_unpack(&client, *names, why);
+        if (!err) text_addf(done, "unpacked %s\n", *names);
+    }
+    runtime_client_close(&client);
+    return err;
 }

@@ -2,6 +2,7 @@
 #pragma once
 #include "actors/machine/admin/runtime_client.h"
 #include "runtime/base/arena.h"
+#include "runtime/base/text.h"
 #include "runtime/base/why.h"
 
 typedef struct {
@@ -16,3 +17,8 @@ err_t image_import(arena_t *arena, const char *source, const char *folder, image
 // Has containerd pull the image. That replaces an older one of this name, which pods would go on
 // using.
 err_t image_import_unpack(runtime_client_t *client, const char *name, why_t *why) MUST_USE;
+// Does that for all names, up to a nullptr, on the node with that data folder. `socket` and
+// `run_dir` are those of runtime_client_open. Adds a line for each image to `done`.
+[[nodiscard]] err_t image_import_unpack_all(const char *data_dir, const char *socket,
+                                            const char *run_dir, const char *const *names,
+                                            text_t *done, why_t *why);

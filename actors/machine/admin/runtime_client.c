@@ -1,4 +1,5 @@
 #include "actors/machine/admin/runtime_client.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include <poll.h>
@@ -65,4 +66,15 @@ err_t runtime_client_containers(runtime_client_t *c, const Cri__ListContainersRe
     return runtime_client_call(c, "RuntimeService/ListContainers",
                                msg_new(c->arena, &cri__list_containers_request__descriptor),
                                &cri__list_containers_response__descriptor, (void **)ret_list, why);
+}
+
+static const char *label(const Cri__Container *c, const char *key) {
+    for (size_t i = 0; i < c->n_labels; i++)
+        if (streq(c->labels[i]->key, key)) return c->labels[i]->value;
+    return "";
+}
+
+const char *runtime_client_pod_of(runtime_client_t *c, const Cri__Container *container) {
+    return arena_printf(c->arena, "%s/%s", label(container, LABEL_POD_NAMESPACE),
+                        label(container, LABEL_POD_NAME));
 }

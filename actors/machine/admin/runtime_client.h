@@ -31,3 +31,5 @@ err_t runtime_client_call(runtime_client_t *c, const char *method, const Protobu
                           why_t *why) MUST_USE;
 err_t runtime_client_containers(runtime_client_t *c, const Cri__ListContainersResponse **ret_list,
                                 why_t *why) MUST_USE;
+// Returns "NAMESPACE/NAME" of the container's pod.
+const char *runtime_client_pod_of(runtime_client_t *c, const Cri__Container *container);

@@ -1,5 +1,4 @@
 #include "actors/machine/setup/replacement.h"
-#include "actors/kubelet/volumes/lost_paths.h"
 #include "actors/machine/admin/rebuild_wait.h"
 #include "actors/machine/backup/backup_folder.h"
 #include "actors/machine/membership/mark_file.h"
@@ -9,6 +8,7 @@
 #include "actors/machine/setup/machine_setup.h"
 #include "actors/machine/supervisor/service.h"
 #include "actors/machine/topology/successor_file.h"
+#include "actors/shared/volumes/lost_paths.h"
 #include "actors/store/disk_actor.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/tree/node.h"

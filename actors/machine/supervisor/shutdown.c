@@ -1,5 +1,7 @@
 #include "actors/machine/supervisor/shutdown.h"
 #include "actors/kubelet/kubelet.h"
+#include "actors/kubelet/pod/plan/pod_config.h"
+#include "actors/kubelet/volumes/volume_use.h"
 #include "actors/machine/topology/lock.h"
 #include "actors/machine/topology/vars.h"
 #include "runtime/base/fs.h"
@@ -36,4 +38,11 @@ void shutdown_forget(arena_t *arena, const topology_vars_t *vars) {
     (void)unlink(run_path(arena, vars, KUBELET_SHUTDOWN_WANTED));
     (void)unlink(run_path(arena, vars, KUBELET_SHUTDOWN_DONE));
     (void)rmdir(run_path(arena, vars, KUBELET_SHUTDOWN_DIR));
+}
+
+void shutdown_sync_volumes(arena_t *arena, const char *data) {
+    const volume_loops_t loops = volume_loops(arena, arena_printf(arena, "%s/volumes", data));
+    for (size_t i = 0; i < loops.len; i++)
+        (void)!fs_sync_disk(arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, loops.at[i].folder),
+                            NULL);
 }

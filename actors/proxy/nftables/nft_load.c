@@ -1,5 +1,7 @@
 #include "actors/proxy/nftables/nft_load.h"
 #include "actors/proxy/nftables/nft_table.h"
+#include "actors/proxy/proxy_actor.h"
+#include "runtime/base/fs.h"
 #include "runtime/format/ip.h"
 #include <arpa/inet.h>
 #include <errno.h>
@@ -7,6 +9,7 @@
 #include <linux/netfilter.h>
 #include <linux/netfilter/nf_tables.h>
 #include <linux/netfilter/nfnetlink.h>
+#include <unistd.h>
 
 enum {
     // The kernel holds a page for each element's notification until the transaction ends, so larger
@@ -153,4 +156,11 @@ err_t nft_load(char *input, why_t *why) {
     err_t err = fill_and_activate(&batch, input, why);
     mnl_socket_close(batch.socket);
     return err;
+}
+
+err_t proxy_load_services(why_t *why) {
+    constexpr size_t input_max_bytes = 1 << 30;
+    CLEANUP(text_done) text_t input = TEXT_HEAP;
+    const err_t err = fs_read_fd(STDIN_FILENO, "the input", input_max_bytes, &input, why);
+    return err ? err : nft_load(input.at, why);
 }

@@ -5,7 +5,6 @@
 #pragma once
 #include "runtime/base/why.h"
 
-#define NFT_LOAD_VERB "load-services" // the internal verb of `troupe` that calls nft_load
 // The transactions of a small load. Further ones look like another program's, and cause a check.
 enum { NFT_LOAD_COMMITS = 2 };
 

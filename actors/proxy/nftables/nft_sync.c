@@ -1,5 +1,6 @@
 #include "actors/proxy/nftables/nft_sync.h"
 #include "actors/proxy/nftables/nft_load.h"
+#include "actors/proxy/proxy_actor.h"
 #include "runtime/base/log.h"
 #include "runtime/client/records.h"
 #include "runtime/linux/nftables.h"
@@ -111,7 +112,7 @@ static void run(nft_sync_t *self, actor_t *me, nft_phase_t phase, const text_t *
 
 // If this fails, the dormant tables stay, and nft replaces them at the next try.
 static void load(nft_sync_t *self, actor_t *me) {
-    const char *const argv[] = {"/proc/self/exe", NFT_LOAD_VERB, NULL};
+    const char *const argv[] = {"/proc/self/exe", PROXY_LOAD_VERB, NULL};
     self->phase = NFT_LOADING;
     self->program.commits += NFT_LOAD_COMMITS;
     if (!rule_program_run(&self->program, me, argv, &self->elements)) fail(self, me);

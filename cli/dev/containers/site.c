@@ -1,7 +1,7 @@
 #include "cli/dev/containers/site.h"
-#include "actors/kubelet/cri/crun_version.h"
 #include "actors/machine/supervisor/child_status.h"
 #include "actors/shared/bundle/bundle.h"
+#include "actors/shared/host/crun_version.h"
 #include "cli/dev/containers/blob_cache.h"
 #include "cli/dev/containers/port_forwards.h"
 #include "cli/dev/containers/port_relay.h"

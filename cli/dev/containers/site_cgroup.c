@@ -1,5 +1,5 @@
 #include "cli/dev/containers/site_cgroup.h"
-#include "actors/kubelet/host/cgroup_removal.h"
+#include "actors/shared/host/cgroup_removal.h"
 #include "runtime/base/fs.h"
 #include <errno.h>
 #include <sys/stat.h>

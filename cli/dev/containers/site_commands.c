@@ -1,5 +1,4 @@
 #include "cli/dev/containers/site_commands.h"
-#include "actors/kubelet/images/pull_settings.h"
 #include "actors/machine/admin/image_import.h"
 #include "actors/machine/topology/lock.h"
 #include "actors/shared/bundle/bundle.h"
@@ -28,18 +27,12 @@ static pid_t init_of(const char *folder, size_t index) {
 // A node would keep an older image of the same name.
 static err_t unpack_on(const char *folder, size_t index, const char *const *names, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    CLEANUP(close_fdp) int hold = -1;
+    text_t unpacked = {.arena = &arena};
     const char *data = site_machine_path(&arena, folder, index, "lib/troupe");
-    err_t err = pull_settings_hold_folder(&arena, data, &hold, why);
-    if (err) return err;
-    runtime_client_t client;
     // The whole path may be too long for a socket.
     if (chdir(site_machine_path(&arena, folder, index, "run")))
         return why_errno(why, errno, "enter the run folder");
-    err = runtime_client_open(&client, &arena, "containerd.sock", ".", why);
-    for (; !err && *names; names++) err = image_import_unpack(&client, *names, why);
-    runtime_client_close(&client);
-    return err;
+    return image_import_unpack_all(data, "containerd.sock", ".", names, &unpacked, why);
 }
 
 err_t site_load(const char *folder, const char *archive, why_t *why) {

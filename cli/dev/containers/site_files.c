@@ -1,5 +1,5 @@
 #include "cli/dev/containers/site_files.h"
-#include "actors/kubelet/cri/containerd_extra.h"
+#include "actors/kubelet/kubelet.h"
 #include "cli/dev/containers/site_layout.h"
 #include "runtime/base/fs.h"
 #include "runtime/linux/dev_machine.h"

@@ -1,9 +1,9 @@
 // check - checks this machine before a start. In a running cluster it compares the nodes with the
 // API, and sends real traffic.
 #include "actors/apiserver/http/gateway_actor.h"
-#include "actors/kubelet/images/registry.h"
 #include "actors/kubelet/kubelet.h"
 #include "actors/machine/admin/admin_api.h"
+#include "actors/machine/admin/node_images.h"
 #include "actors/machine/admin/runtime_client.h"
 #include "actors/machine/backup/backup_config.h"
 #include "actors/machine/check/check_host.h"
@@ -154,19 +154,12 @@ static void report_runtime(check_report_t *report, arena_t *arena, const topolog
 }
 
 // ---- the cluster --------------------------------------------------------------------------------
-static const char *choose_image(arena_t *arena) {
-    CLEANUP(free_charp) char *installed = registry_installed_dir();
-    const bool has_own =
-        installed && !fs_is_missing(arena_printf(arena, "%s/busybox.tar", installed));
-    return has_own ? REGISTRY_CHECK_IMAGE : "busybox";
-}
-
 static err_t report_traffic(check_report_t *report, arena_t *arena, client_t *client,
                             const check_args_t *a, const char **nodes, size_t len, why_t *why) {
     CLEANUP(close_fdp) int lock = -1;
     err_t err = lock_take(arena_printf(arena, "%s/check.lock", a->vars.run), 0, &lock, why);
     if (err) return why_wrap(why, err, "another check runs, or sudo is missing");
-    check_plan_t plan = {.image = a->image ? a->image : choose_image(arena),
+    check_plan_t plan = {.image = a->image ? a->image : node_images_for_check(arena),
                          .retry_s = a->retry_s,
                          .targets = ARENA_ARRAY(arena, check_target_t, len),
                          .len = len};

@@ -1,7 +1,5 @@
 // node: lists and ends the containers of this node, without the API. `ps` and `rm` ask the runtime
 // itself, so they work when nothing else does.
-#include "actors/kubelet/pod/plan/pod_config.h"
-#include "actors/kubelet/volumes/volume_use.h"
 #include "actors/machine/admin/runtime_client.h"
 #include "actors/machine/record/data_choice.h"
 #include "actors/machine/setup/data_remove.h"
@@ -36,12 +34,6 @@ static const option_t options[] = {
 };
 
 // ---- ps ---------------------------------------------------------------------------------------
-static const char *label(const Cri__Container *c, const char *key) {
-    for (size_t i = 0; i < c->n_labels; i++)
-        if (streq(c->labels[i]->key, key)) return c->labels[i]->value;
-    return "";
-}
-
 static int by_age(const void *a, const void *b) {
     const Cri__Container *x = *(Cri__Container *const *)a, *y = *(Cri__Container *const *)b;
     return x->created_at < y->created_at   ? 1
@@ -66,10 +58,9 @@ static err_t ps(runtime_client_t *client, bool all, why_t *why) {
         const Cri__Container *c = found->containers[i];
         if (!all && c->state != CRI__CONTAINER_STATE__CONTAINER_RUNNING) continue;
         const char *age = human_duration(client->arena, clock_wall_ms() - c->created_at / 1000000);
-        printf("%-.*s   %-8s   %-7u   %-8s   %-16s   %s/%s\n", ID_SHOWN, c->id,
+        printf("%-.*s   %-8s   %-7u   %-8s   %-16s   %s\n", ID_SHOWN, c->id,
                state_name(c->state), c->metadata ? c->metadata->attempt : 0, age,
-               c->metadata ? c->metadata->name : "", label(c, LABEL_POD_NAMESPACE),
-               label(c, LABEL_POD_NAME));
+               c->metadata ? c->metadata->name : "", runtime_client_pod_of(client, c));
     }
     return ERR_OK;
 }
@@ -112,14 +103,6 @@ static err_t rm(runtime_client_t *client, const char *const *ids, size_t len, wh
 }
 
 // ---- stop -------------------------------------------------------------------------------------
-// They stay mounted, and a copy of their files must have what the pods wrote last.
-static void sync_sized_volumes(arena_t *arena, const char *data) {
-    const volume_loops_t loops = volume_loops(arena, arena_printf(arena, "%s/volumes", data));
-    for (size_t i = 0; i < loops.len; i++)
-        (void)!fs_sync_disk(arena_printf(arena, "%s/" SIZED_VOLUME_MOUNT, loops.at[i].folder),
-                            NULL);
-}
-
 // The unit runs it on every machine, also on one without a node or without a network.
 static err_t stop_all(node_options_t *node, why_t *why) {
     if (node->only_at_shutdown && !unit_machine_is_stopping()) return ERR_OK;
@@ -128,7 +111,7 @@ static err_t stop_all(node_options_t *node, why_t *why) {
     data_choice_follow(&arena, &node->vars);
     err_t e = vars_complete(&arena, &node->vars, why);
     if (!e) e = shutdown_pods(&arena, &node->vars, why);
-    if (!e) sync_sized_volumes(&arena, node->vars.data);
+    if (!e) shutdown_sync_volumes(&arena, node->vars.data);
     if (!e) e = data_unmount_subpaths(node->vars.data, why);
     if (!e)
         printf("The pods of this node are stopped. They run again after a restart of Troupe.\n");

@@ -1,13 +1,5 @@
-// reset: a node without a trace of its cluster. Works on what the machine shows (processes, mounts,
-// cgroups, rules, routes), not on what a running kubelet remembers: it must also clean up after a
-// crash. In the order in which things hold each other: processes, mounts, cgroups, network.
-#include "actors/dns/dns_actor.h"
-#include "actors/kubelet/devices/device_sockets.h"
-#include "actors/kubelet/drivers/mount_records.h"
+// reset: a node without a trace of its cluster. It decides what goes, and asks.
 #include "actors/kubelet/kubelet.h"
-#include "actors/kubelet/logs/log_links.h"
-#include "actors/kubelet/network/cni_plugin.h"
-#include "actors/kubelet/replicas/replica_steps.h"
 #include "actors/machine/admin/closed_master.h"
 #include "actors/machine/backup/backup_config.h"
 #include "actors/machine/check/former_k3s.h"
@@ -17,39 +9,17 @@
 #include "actors/machine/record/data_record.h"
 #include "actors/machine/record/twin_mark.h"
 #include "actors/machine/setup/data_remove.h"
-#include "actors/machine/setup/iptables_clean.h"
-#include "actors/machine/setup/leftovers.h"
 #include "actors/machine/setup/machine_aside.h"
 #include "actors/machine/setup/machine_setup.h"
-#include "actors/machine/supervisor/data_place.h"
+#include "actors/machine/setup/node_cleanup.h"
 #include "actors/machine/supervisor/service.h"
 #include "actors/machine/topology/lock.h"
 #include "actors/machine/topology/role.h"
 #include "actors/machine/topology/vars.h"
-#include "actors/proxy/balancer_node.h"
-#include "actors/proxy/ingress/ingress_actor.h"
-#include "actors/proxy/nftables/nft_dns.h"
-#include "actors/proxy/nftables/nft_table.h"
-#include "actors/proxy/overlay/tunnel_device.h"
-#include "actors/proxy/policy/policy_saved.h"
-#include "actors/shared/host/run_reports.h"
 #include "cli/troupe/cmd.h"
 #include "runtime/base/fs.h"
-#include "runtime/base/wait.h"
-#include "runtime/linux/netlink.h"
-#include "runtime/linux/nftables.h"
-#include "runtime/linux/own_process.h"
-#include "runtime/linux/program.h"
 #include "store/lineage.h"
-#include <dirent.h>
-#include <errno.h>
-#include <fcntl.h>
-#include <ftw.h>
-#include <signal.h>
-#include <sys/pidfd.h>
 #include <unistd.h>
-
-enum { TRIES = 500, TRY_AGAIN_MS = 20, OUTPUT_MAX_BYTES = 64 << 20 };
 
 typedef struct {
     topology_vars_t vars;
@@ -74,153 +44,6 @@ static const option_t options[] = {
     {"help", 'h', OPTION_FLAG, offsetof(reset_t, help), NULL, "this text"},
     {NULL},
 };
-
-// ---- processes ---------------------------------------------------------------------------------
-
-// Compares the folders as files, because a path can be typed in several ways.
-static bool is_inside(const char *path, const char *folder) {
-    CLEANUP(free_charp) char *above = str_dup(path);
-    struct stat wanted, found;
-    if (*path != '/') return false;
-    if (stat(folder, &wanted)) return has_prefix(path, folder) && path[strlen(folder)] == '/';
-    for (char *slash; (slash = strrchr(above, '/')); *slash = 0)
-        if (!stat(above, &found) && found.st_dev == wanted.st_dev && found.st_ino == wanted.st_ino)
-            return true;
-    return false;
-}
-
-// containerd and its shims carry the path of our socket or configuration in their arguments.
-static bool is_ours(const text_t *cmdline, const reset_t *r) {
-    const char *name = strrchr(text_str(cmdline), '/');
-    name = name ? name + 1 : text_str(cmdline);
-    if (!streq(name, "containerd") && !has_prefix(name, "containerd-shim")) return false;
-    for (const char *arg = cmdline->at; arg < cmdline->at + cmdline->len; arg += strlen(arg) + 1)
-        if (is_inside(arg, r->vars.data) || is_inside(arg, r->vars.run)) return true;
-    return false;
-}
-
-static size_t kill_runtime(const reset_t *r) {
-    DIR *proc = opendir("/proc");
-    size_t killed = 0;
-    for (struct dirent *e; proc && (e = readdir(proc));) {
-        pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
-        CLEANUP(close_fdp) int process = pid > 0 ? own_process_open(pid, NULL) : -1;
-        text_t cmdline = TEXT_HEAP;
-        if (process >= 0 && !own_process_arguments(process, &cmdline) && cmdline.len &&
-            is_ours(&cmdline, r))
-            killed += pidfd_send_signal(process, SIGKILL, NULL, 0) == 0;
-        text_done(&cmdline);
-    }
-    if (proc) closedir(proc);
-    return killed;
-}
-
-// ---- cgroups -----------------------------------------------------------------------------------
-
-static size_t cgroup_alive, cgroup_left; // nftw has no argument of its own
-
-// A runtime that is killed while it ends a container leaves it frozen, and what is frozen does not
-// die (version 1).
-static void thaw(const char *procs) {
-    char path[PATH_MAX];
-    static const char thawed[] = "THAWED";
-    snprintf(path, sizeof path, "%.*sfreezer.state", (int)(strrchr(procs, '/') + 1 - procs), procs);
-    int fd CLEANUP(close_fdp) = open(path, O_WRONLY | O_CLOEXEC);
-    if (fd >= 0) (void)!write(fd, thawed, strlen(thawed));
-}
-
-static int kill_members(const char *path, const struct stat *about, int kind, struct FTW *where) {
-    if (kind != FTW_F || !has_suffix(path, "/cgroup.procs")) return 0;
-    thaw(path);
-    text_t procs = TEXT_HEAP;
-    if (!fs_read(path, OUTPUT_MAX_BYTES, &procs, NULL))
-        for (const char *at = text_str(&procs); *at;) {
-            char *end;
-            long pid = strtol(at, &end, 10);
-            if (end == at) break;
-            if (pid > 0) cgroup_alive++, kill((pid_t)pid, SIGKILL);
-            at = end + strspn(end, "\n");
-        }
-    text_done(&procs);
-    return 0;
-}
-
-static int remove_folder(const char *path, const struct stat *about, int kind, struct FTW *where) {
-    if (kind == FTW_DP && rmdir(path) != 0 && errno != ENOENT) cgroup_left++;
-    return 0;
-}
-
-typedef int visit_fn(const char *, const struct stat *, int, struct FTW *);
-static void each_hierarchy(const reset_t *r, visit_fn *visit) {
-    char path[PATH_MAX];
-    DIR *top = opendir("/sys/fs/cgroup");
-    snprintf(path, sizeof path, "/sys/fs/cgroup%s/kubepods", or_empty(r->cgroup_root));
-    nftw(path, visit, 32, FTW_DEPTH | FTW_PHYS);
-    for (struct dirent *e; top && (e = readdir(top));) {
-        if (e->d_name[0] == '.') continue;
-        snprintf(path, sizeof path, "/sys/fs/cgroup/%s%s/kubepods", e->d_name,
-                 or_empty(r->cgroup_root));
-        nftw(path, visit, 32, FTW_DEPTH | FTW_PHYS);
-    }
-    if (top) closedir(top);
-}
-
-static bool empty_cgroups(const reset_t *r) {
-    for (int i = 0; i < TRIES; i++) {
-        cgroup_alive = 0;
-        each_hierarchy(r, kill_members);
-        if (!cgroup_alive) return true;
-        wait_for(TRY_AGAIN_MS);
-    }
-    return false;
-}
-
-static bool remove_cgroups(const reset_t *r) {
-    for (int i = 0; i < TRIES; i++) {
-        cgroup_left = 0;
-        each_hierarchy(r, remove_folder);
-        if (!cgroup_left) return true;
-        wait_for(TRY_AGAIN_MS); // the kernel empties a cgroup a moment after its last process
-    }
-    return false;
-}
-
-// ---- network -----------------------------------------------------------------------------------
-
-static bool clean_nftables(arena_t *arena) {
-    text_t input = {.arena = arena};
-    for (int is_ipv6 = 0; is_ipv6 < PROXY_FAMILIES; is_ipv6++)
-        if (nftables_has_table(nft_family(is_ipv6), NFT_SERVICES_TABLE))
-            nft_table_print_removal(is_ipv6, &input);
-    if (nftables_has_table("inet", POLICY_TABLE_NAME)) text_add(&input, POLICY_TABLE_REMOVE);
-    if (nftables_has_table("inet", NFT_DNS_TABLE)) text_add(&input, NFT_DNS_REMOVE);
-    return !input.len ||
-           !program_run((const char *const[]){"nft", "-f", "-", NULL}, &input, NULL, NULL);
-}
-
-static err_t clean_network(arena_t *arena, const reset_t *r, why_t *why) {
-    const err_t of_rules = iptables_clean_own(arena, why);
-    netlink_t *nl;
-    err_t err = netlink_new(&nl, why);
-    if (err) return err;
-    route_t *routes;
-    size_t len = 0;
-    err = netlink_routes(nl, arena, &routes, &len, why);
-    for (size_t i = 0; !err && i < len; i++) err = netlink_delete_route(nl, &routes[i], why);
-    if (!err) err = netlink_delete_link(nl, or_empty(r->bridge)[0] ? r->bridge : "cni0", why);
-    if (!err) err = tunnel_device_remove_all(nl, why);
-    const char *dns = netlink_local_of(arena, DNS_ADDRESS_LABEL);
-    if (!err && *dns) err = netlink_delete_local(nl, DNS_ADDRESS_LABEL, dns, why);
-    const char **held = netlink_locals_of(arena, BALANCER_ADDRESS_LABEL, &len);
-    for (size_t i = 0; !err && i < len; i++)
-        err = netlink_delete_local(nl, BALANCER_ADDRESS_LABEL, held[i], why);
-    netlink_destroy(&nl);
-    if (!err && !clean_nftables(arena))
-        err = why_set(why, ERR_IO, "nft refused to delete a table; see `nft list tables`");
-    return err ? err : of_rules;
-}
-
-// ---- the verb ----------------------------------------------------------------------------------
 
 static bool has_grown_from_up(const reset_t *r) {
     CLEANUP(arena_done) arena_t arena = {0};
@@ -267,9 +90,7 @@ static err_t remove_data(const reset_t *r, why_t *why) {
     const err_t err =
         k3s_storage_give_back(r->vars.data, former_k3s_find_data(&arena, r->vars.data), why);
     if (err) return err;
-    data_remove_logs(r->vars.data, r->pod_logs);
-    log_links_remove_broken(r->log_links, r->pod_logs);
-    (void)rmdir(r->log_links); // if it is empty now
+    node_cleanup_logs(r->vars.data, r->pod_logs, r->log_links);
     return data_remove(r->vars.data, why);
 }
 
@@ -343,30 +164,13 @@ static err_t reset(arena_t *arena, const reset_t *r, why_t *why) {
     if (!is_confirmed(r)) return why_set(why, ERR_CANCELLED, "nothing was changed");
     text_t outside = {.arena = arena};
     data_list_outside(r->vars.data, &outside);
-    size_t runtimes = kill_runtime(r), mounts;
-    ingress_remove(r->vars.run);
-    policy_saved_remove(r->vars.run);
-    run_reports_remove(r->vars.run);
-    detached_forget(r->vars.run);
-    data_place_forget(&r->vars);
-    if (leaves_cluster(r)) device_sockets_reset(r->root_dir);
-    if (replica_steps_evict_held(r->vars.data, r->vars.run, why)) return ERR_IO;
-    bool emptied = empty_cgroups(r);
-    why_t mounts_why;
-    data_reset_t scope = {.keeps_data = !deletes_data(r), .deletes_volumes = r->delete_volumes};
-    if (replica_steps_remove_all(r->vars.data, r->vars.run, why)) return ERR_IO;
-    err_t mounts_err = data_unmount(r->vars.data, r->vars.run, scope, &mounts, &mounts_why);
-    mounts += mount_records_reset(r->vars.data, r->root_dir, leaves_cluster(r));
-    bool removed = remove_cgroups(r);
-    size_t leftovers = leftovers_remove("", r->vars.data);
-    if (cni_plugin_is_chosen(r->vars.data)) cni_plugin_unlink_programs();
-    err_t err = clean_network(arena, r, why);
-    printf("ended %zu runtime processes, unmounted %zu, cgroups %s, %zu leftovers of containers\n",
-           runtimes, mounts, removed ? "removed" : "left", leftovers);
-    if (!err && (!emptied || !removed))
-        err = why_set(why, ERR_IO, "some cgroups below %s/kubepods could not be emptied",
-                      or_empty(r->cgroup_root));
-    if (!err && mounts_err) err = why_set(why, mounts_err, "%s", mounts_why.text);
+    const node_cleanup_t cleanup = {
+        .vars = &r->vars, .cgroup_root = r->cgroup_root, .bridge = r->bridge,
+        .root_dir = r->root_dir, .leaves_cluster = leaves_cluster(r),
+        .scope = {.keeps_data = !deletes_data(r), .deletes_volumes = r->delete_volumes}};
+    text_t done = {.arena = arena};
+    err_t err = node_cleanup(arena, &cleanup, &done, why);
+    fputs(text_str(&done), stdout);
     if (!err && r->delete_volumes) err = data_remove_volumes(r->vars.data, why);
     size_t volumes = err ? 0 : data_count_volumes(r->vars.data);
     const char *advice = r->keep_data ? "" : "; --delete-volumes deletes them";
@@ -432,7 +236,6 @@ err_t cmd_reset(int argc, char **argv, why_t *why) {
     e = vars_complete(&arena, &r.vars, why);
     if (!e && may_be_mistaken) e = data_choice_check_default(&r.vars, why);
     if (!e) e = find_pods(&arena, &r, why);
-    if (!e && is_empty(r.log_links)) r.log_links = log_links_default_dir(&arena, r.pod_logs);
     if (!e) e = reset(&arena, &r, why);
     arena_done(&arena);
     return e;

@@ -5,7 +5,6 @@
 // (former_master.h). The steps are in an order that can be repeated:
 //
 //     DATA/pki ─► the store ─► the other files ─► DATA/last-start.yaml ─► start
-#include "actors/kubelet/volumes/lost_paths.h"
 #include "actors/machine/admin/admin_api.h"
 #include "actors/machine/admin/closed_master.h"
 #include "actors/machine/admin/snapshot_ops.h"
@@ -37,6 +36,7 @@
 #include "actors/machine/supervisor/service.h"
 #include "actors/machine/topology/builtin.h"
 #include "actors/machine/topology/successor_file.h"
+#include "actors/shared/volumes/lost_paths.h"
 #include "actors/steps/backup/location_files.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/cmd.h"

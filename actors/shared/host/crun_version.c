@@ -1,4 +1,4 @@
-#include "actors/kubelet/cri/crun_version.h"
+#include "actors/shared/host/crun_version.h"
 #include "runtime/linux/program.h"
 
 enum { PARTS = 3, PART_MAX = 1000 };

@@ -1,4 +1,4 @@
-#include "actors/kubelet/volumes/lost_paths.h"
+#include "actors/shared/volumes/lost_paths.h"
 #include "actors/shared/volumes/host_data.h"
 #include "runtime/base/fs.h"
 

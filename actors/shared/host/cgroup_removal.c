@@ -1,5 +1,5 @@
-#include "actors/kubelet/host/cgroup_removal.h"
-#include "actors/kubelet/host/host.h"
+#include "actors/shared/host/cgroup_removal.h"
+#include "actors/shared/host/cgroup_version.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"

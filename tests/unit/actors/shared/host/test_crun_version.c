@@ -1,7 +1,7 @@
 // Which OCI runtime a node chooses.
 #include "actors/kubelet/cri/containerd.h"
 #include "actors/kubelet/cri/crun_launcher.h"
-#include "actors/kubelet/cri/crun_version.h"
+#include "actors/shared/host/crun_version.h"
 #include "support/leaks.h"
 
 #define CONTAINERD "containerd github.com/containerd/containerd"
