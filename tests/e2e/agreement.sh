@@ -37,7 +37,7 @@ nodes_agree() { # HOST NODE…
 actors_are_ready() { # HOST NODE…
     local actors
     actors=$(ctl_on "$1" get actors --no-headers --request-timeout=5s) || return
-    ! awk -v nodes=" ${*:2} " '$3 == "running" && index(nodes, " " $5 " ")' <<< "$actors" | grep .
+    prints_nothing awk -v nodes=" ${*:2} " '$3 == "running" && index(nodes, " " $5 " ")' <<< "$actors"
 }
 check_agreement() {
     local words

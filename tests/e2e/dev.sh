@@ -21,5 +21,7 @@ background() { # NAME COMMAND…: writes NAME.pid and NAME.out, and at its end N
 }
 signal() { on h1 kill "-$1" "$(< "$2.pid")"; }                # SIGNAL NAME
 exit_code() { await 20 test -s "$1.code" && cat "$1.code"; } # NAME
-leftovers() { ls -A "$WORK/tmp"; on h1 pgrep -a -u 65534 -r D,R,S,T; true; }
-is_clean() { ! leftovers | grep .; }
+leftovers() { ls -A "$WORK/tmp" 2>&1; on h1 pgrep -a -u 65534 -r D,R,S,T 2>&1; true; } # errors count, too
+is_clean() { prints_nothing leftovers; }
+processes_of_users() { on h1 ps -eo uid=,stat=,args= | awk '$1 && $2 !~ /Z/'; }
+has_no_process() { prints_nothing processes_of_users; }

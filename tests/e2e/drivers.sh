@@ -13,7 +13,7 @@ is_gone() { local left; left=$(ctl get "$@" --ignore-not-found -o name) && [ -z 
 
 driver_start() { on w1 /usr/bin/python3 "$here/tests/e2e/csi_driver.py" csi.test w1 "$ROOT" "$WORK/w1/data" "$DRIVER" >> "$WORK/driver.log" 2>&1 & disown; }
 driver_pid() { on w1 pgrep -f 'csi_driver.py csi.test '; }
-has_exited() { ! on w1 kill -0 "$1"; }
+has_exited() { on w1 test ! -e "/proc/$1"; }
 driver_kill() { local pid; pid=$(driver_pid) && on w1 kill -9 "$pid" && await 20 has_exited "$pid"; }
 
 # Marks each new attachment as attached. The watch ends with the lab's hosts.

@@ -63,11 +63,8 @@ compare_texts() {
     diff <(echo "$2") <(echo "$3")
     test "$2" "$1" "$3"
 }
-prints_no_line() { # REGEX COMMAND…: it succeeds, and no line of its output matches; prints those that do
-    local out
-    out=$("${@:2}") && ! grep -E -- "$1" <<< "$out"
-}
-prints_nothing() { prints_no_line . "$@"; } # COMMAND…: check_empty, for use in a condition
+# shellcheck source=tests/e2e/evidence.sh
+. "$here/tests/e2e/evidence.sh"
 limit_ms() { echo $(($1 > PATIENCE_S * 1000 ? $1 : PATIENCE_S * 1000)); } # MS: this limit on the wall clock, in this run
 limit_s() { echo $(($1 > PATIENCE_S ? $1 : PATIENCE_S)); }              # SECONDS: the same, for a request that must succeed
 check_time() { # WHAT TOOK-MS LIMIT-MS; an empty TOOK-MS means that it never happened

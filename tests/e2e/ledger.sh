@@ -45,6 +45,6 @@ ledger_write() { local row; row=$(now_ms); in_pod "echo $row >> /a/rows; echo $r
 ledger_is_whole() {
     local file confirmed; confirmed=$(< "$WORK/confirmed")
     for file in /a/rows /b/rows; do
-        in_pod "[ \$PASSWORD = sesame ]; cat $file" > "$WORK/rows" && ! grep -vxFf "$WORK/rows" <<< "$confirmed" || return 1
+        in_pod "[ \$PASSWORD = sesame ]; cat $file" > "$WORK/rows" && finds_nothing grep -vxFf "$WORK/rows" <<< "$confirmed" || return 1
     done
 }

@@ -10,7 +10,6 @@ eventually() { # WHAT COMMAND…
     local what=$1; shift
     if until_true 40 "$@" > /dev/null; then ok "$what"; else not_ok "$what"; fi
 }
-fails() { ! "$@"; }
 
 segments_new() { # m1 and w1 form a cluster. w2 has not joined yet.
     local h
@@ -80,8 +79,11 @@ pings() { ctl exec "$1" -- ping -c 1 -W 1 -s "$3" "$(ip_of "$2")"; } # POD POD B
 is_large() { [ "$("$@" | wc -c)" = 1048576 ]; }                      # COMMAND…
 
 # ---- nodes -----------------------------------------------------------------------------------------------------------
-has_device() { on "$1" ip link show "$2" | grep -E -- "${3:-UP}"; }                            # HOST DEVICE [REGEX]
-has_route() { on "$1" sh -c 'ip route show proto 84; ip -6 route show proto 84' | grep -E -- "$2"; } # HOST REGEX
+has_device() { on "$1" ip link show "$2" | grep -E -- "${3:-UP}"; } # HOST DEVICE [REGEX]
+lacks_device() { prints_no_line ": $2[:@]" on "$1" ip -o link; }     # HOST DEVICE
+routes_of() { on "$1" sh -c 'ip route show proto 84; ip -6 route show proto 84'; }
+has_route() { routes_of "$1" | grep -E -- "$2"; }      # HOST REGEX
+lacks_route() { prints_no_line "$2" routes_of "$1"; } # HOST REGEX
 range_of() { ctl get node "$1" -o 'jsonpath={.spec.podCIDR}'; }
 offer_of() { ctl get node "$1" -o 'jsonpath={.metadata.annotations.troupe\.io/tunnel}'; }
 has_offer() { offer_of "$1" | grep -E -- "$2"; } # NODE REGEX

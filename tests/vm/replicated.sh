@@ -150,7 +150,7 @@ has_all_rows() { # [NAME]
     # shellcheck disable=SC2086
     ctl exec "$name-0" -- $SQLITE -cmd '.timeout 60000' /data/db 'pragma integrity_check; select * from r' > "$WORK/stored" &&
         [ "$(head -n 1 "$WORK/stored")" = ok ] && [ -s "$WORK/confirmed" ] || return
-    ! sort "$WORK/stored" | comm -23 "$WORK/confirmed" - | grep .
+    prints_nothing comm -23 "$WORK/confirmed" <(sort "$WORK/stored")
 }
 check_served_on() { # NODE WHAT [NAME]
     check "$2: the pod runs on $1" settles runs_on "$1" "${@:3}"

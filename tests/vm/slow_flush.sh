@@ -37,7 +37,7 @@ in_volume() { guest "$(primary)" "cd $(dirname "$(image)")/mount/data && $1"; } 
 has_all_rows() {
     sort "$LEDGER" > "$WORK/confirmed"
     in_volume 'busybox strings log' > "$WORK/stored" && [ -s "$WORK/confirmed" ] || return
-    ! sort "$WORK/stored" | comm -23 "$WORK/confirmed" - | grep .
+    prints_nothing comm -23 "$WORK/confirmed" <(sort "$WORK/stored")
 }
 
 begin_round() { # NUMBER WHAT

@@ -96,7 +96,7 @@ check "a pod reaches a service, DNS and the API" pod_reaches_all
 check "ufw is turned on" vm 'ufw --force enable && iptables -S INPUT | grep -x -- "-P INPUT DROP"'
 check "the pod reaches them through it" pod_reaches_all
 check "troupe check passes" vm 'troupe check'
-check "and leaves no container" vm_until '! pgrep -x httpd'
+check "and leaves no container" vm_until 'finds_nothing pgrep -x httpd'
 check "all rules are flushed" vm 'ufw disable && iptables -F && iptables -t nat -F'
 check "the node makes its own again" pod_reaches_all
 

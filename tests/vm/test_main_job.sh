@@ -39,7 +39,7 @@ done
 check "neither sees containerd's socket, and the edge sees no key" vm 'control=$(pgrep -x troupe:main) edge=$(pgrep -f "^[^ ]*troupe actor-process .*--process main/edge ")
     test -S /run/troupe/containerd.sock -a -e /proc/$control/root/var/lib/troupe/pki/ca.key -a ! -e /proc/$edge/root/var/lib/troupe/pki \
         -a ! -e /proc/$control/root/run/troupe/containerd.sock -a ! -e /proc/$edge/root/run/troupe/containerd.sock'
-check "no protection is missing" vm '! grep -E "runs without" /var/lib/troupe/troupe.log && grep -qw landlock /sys/kernel/security/lsm'
+check "no protection is missing" vm 'finds_nothing grep "runs without" /var/lib/troupe/troupe.log && grep -qw landlock /sys/kernel/security/lsm'
 
 # ---- it heals --------------------------------------------------------------------------------------------------
 state='{.status.containerStatuses[0].restartCount} {.status.containerStatuses[0].ready} {.status.podIP}'

@@ -50,7 +50,7 @@ check "a pod reads a file of an NFS volume" vm_until 'troupectl exec reader -- c
 check "systemd restarts Troupe again" vm 'systemctl restart troupe'
 check_text "the volume is mounted once" '^1$' "$(vm 'grep -c kubernetes.io~nfs /proc/mounts')"
 ctl delete pod reader > /dev/null
-check "it is unmounted after its pod" vm_until '! grep -E " nfs4? " /proc/mounts'
+check "it is unmounted after its pod" vm_until 'finds_nothing grep -E " nfs4? " /proc/mounts'
 check_text "and keeps its files" '^served$' "$(vm 'cat /srv/nfs/word')"
 
 VM_KERNEL_OPTIONS=cgroup_disable=memory vm_reboot # as Raspberry Pi OS boots

@@ -118,7 +118,7 @@ check "it can be deleted" ctl delete pod flood --grace-period=1 --timeout=60s
 check_empty "its logs ($sizes MiB) have not filled the disk" observed "$since" '$2 == "low"'
 
 free_mib() { vm "df -m --output=avail $DATA | tail -n 1"; }
-vm_until '! ls -d /var/log/pods/default_flood_* '"$DATA"'/pods/.removed/* 2> /dev/null | grep .' > /dev/null
+vm_until "! compgen -G '/var/log/pods/default_flood_*' && ! compgen -G '$DATA/pods/.removed/*'" > /dev/null
 create << Y
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: local-sized, accessModes: [ReadWriteOnce],
   resources: {requests: {storage: $(($(free_mib) - 50))Mi}}}}
@@ -126,7 +126,7 @@ create << Y
 {apiVersion: v1, kind: Pod, metadata: {name: database}, spec: {volumes: [{name: v, persistentVolumeClaim: {claimName: data}}],
   containers: [{name: c, image: busybox, command: [sh, -c, 'cat /dev/zero > /v/file; sleep 10000'], volumeMounts: [{name: v, mountPath: /v}]}]}}
 Y
-check "a pod fills a sized volume that leaves 50 MiB of the disk" vm_until "troupectl logs database | grep 'No space left' || ! sleep 0.5"
+check "a pod fills a sized volume that leaves 50 MiB of the disk" vm_until "troupectl logs database | grep 'No space left' || { sleep 0.5; false; }"
 check_empty "that causes no pressure" observed "$since" '$2 == "low"'
 check_text "Troupe and containerd were not restarted" "^${before:-none ran}\$" "$(processes)"
 evicted "a pod whose logs fill the rest" ephemeral-storage logs "$FLOOD"
@@ -141,6 +141,6 @@ check_text "the other pods run, without a restart" '^Running Running 0 0$' "$(ct
 # If the logs took the last block, the control plane has restarted once to get the blocks of root (docs/security.md).
 for_blocks=$(vm 'journalctl -u troupe | grep -c "process main: ended with status.* has room only for root"')
 check "no process has restarted for another reason" test "$(xargs -n 1 <<< "$before" | grep -cvxFf <(processes | xargs -n 1))" = "$for_blocks" -a "$for_blocks" -le 1
-check_empty "the kernel has killed nothing" vm '! dmesg | grep "Killed process"'
+check "the kernel has killed nothing" prints_no_line 'Killed process' vm dmesg
 check_text "a pod that crashes for ever is still restarted" '^Running [4-9]$' "$(ctl get pod crasher -o 'jsonpath={.status.phase} {.status.containerStatuses[0].restartCount}')"
 check_text "it has the logs of two containers at most" '^[12]$' "$(vm 'ls /var/log/pods/default_crasher_*/c | wc -l')"

@@ -158,7 +158,7 @@ part_broken_comparison() {
     begin_slow_verify AFTER-THE-BREAK
     check "verify says what the volume waits for" settles grep "Node $p waits for the end of a comparison" "$WORK/verify"
     check "the connection breaks and returns while Troupe is paused" guest "$p" "systemctl kill -s STOP troupe
-        ss -K '( sport = :$port or dport = :$port )'; until_true '! grep VerifyS /proc/drbd' &&
+        ss -K '( sport = :$port or dport = :$port )'; until_true 'finds_nothing grep VerifyS /proc/drbd' &&
         until_true 'grep \"cs:Connected.*UpToDate/UpToDate C r\" /proc/drbd'; code=\$?
         drbdsetup disk-options 0 --c-max-rate=400M; systemctl kill -s CONT troupe; [ \$code = 0 ]"
     check "verify ends" settles grep -E 'differ in|equal' "$WORK/verify"
@@ -555,7 +555,8 @@ part_trash() {
     check "its volume goes" settles prints_no_line "$volume" ctl get pv
     for name in w1 w2; do
         check_text "$name has it in the trash" "^trash/${volume}[.0-9]* .*last primary $p" "$(guest $name troupe volume list)"
-        check "$name has no device and no rules" guest_until $name '! grep cs: /proc/drbd && ! nft list tables | grep drbd && ! losetup | grep disk.img'
+        check "$name has no device and no rules" guest_until $name \
+            '{ test ! -e /proc/drbd || finds_nothing grep cs: /proc/drbd; } && prints_no_line drbd nft list tables && prints_no_line disk.img losetup'
     done
     guest "$p" 'systemctl stop troupe' > /dev/null
     check "an undelete finds the data while the last primary is away" prints_no_line EMPTY master undelete pvc/data-db-0 -n default --dry-run
@@ -572,7 +573,7 @@ part_reset() {
     cut_link "${GUEST_IP[$p]}" "${IP_OF[m1]}"
     check_served_on "$s" "the primary is cut from the master"
     check "it is reset while it holds writes" guest "$p" 'systemctl stop troupe && troupe reset --yes'
-    check "it has no device" guest "$p" '! grep cs: /proc/drbd'
+    check "it has no device" guest "$p" 'test ! -e /proc/drbd || finds_nothing grep cs: /proc/drbd'
     check "no row of its pod is confirmed" has_all_rows
     mend_link
     ctl delete machine "$p" > /dev/null

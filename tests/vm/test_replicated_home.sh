@@ -29,7 +29,7 @@ check_new_connection() { # WHAT NODE OTHER-NODE
     check "$1: the nodes connect anew" guest_until "$2" "grep 'cs:Connected.*UpToDate/UpToDate C r' /proc/drbd"
     check_database "$1"
 }
-check_old_options() { check "$1: there is no verify-alg" guest "$p" 'drbdsetup show > /run/options && ! grep verify-alg /run/options'; } # WHAT
+check_old_options() { check "$1: there is no verify-alg" guest "$p" 'prints_no_line verify-alg drbdsetup show'; } # WHAT
 
 mkdir -p "$WORK/vm/files/old"
 strip -o "$WORK/vm/files/old/troupe" "$OLD/troupe"

@@ -40,7 +40,8 @@ vm 'useradd -m dev; chmod 666 /dev/net/tun' > /dev/null
 as_user() { vm "runuser -l dev -c ${*@Q} 2>&1"; } # COMMAND
 in_cluster() { vm_until "runuser -l dev -c 'eval \$(troupe dev env one); $*'"; }
 delegated() { vm "systemd-run --quiet --uid=dev -p Delegate=yes -p ExitType=cgroup -p WorkingDirectory=/home/dev --collect --unit=one /usr/local/bin/troupe $*"; }
-has_left_nothing() { vm_until '! ps -eo uid=,stat=,args= | awk "\$1 >= 1000 && \$2 !~ /Z/" | grep . && ! ls -d /home/dev/.cache/troupe/*-dev-* && ! ls -d /home/dev/.local/state/troupe/*-dev-*'; }
+has_left_nothing() { vm_until 'prints_no_line "^ *[0-9]{4,} +[^Z ]" ps -eo uid=,stat=,args= &&
+    ! compgen -G "/home/dev/.cache/troupe/*-dev-*" && ! compgen -G "/home/dev/.local/state/troupe/*-dev-*"'; }
 
 said=$(as_user 'troupe dev --containers -- true')
 check_text "a module that is not loaded has its command" 'sudo modprobe -a br_netfilter' "$said"
@@ -58,7 +59,7 @@ check "usage is measured" in_cluster troupectl top pod web
 check "troupe check passes" as_user 'troupe dev shell --name one node-1 -- troupe check'
 check_text "the computer's folders stay read-only" 'denied' "$(as_user 'troupe dev shell --name one node-1 -- mount -o remount,bind,rw /etc')"
 in_cluster troupectl apply -f /cut.yaml > /dev/null
-check "an experiment cuts a pod off" in_cluster '! troupectl exec client -- wget -qO- -T 2 http://web && troupectl exec client -- true'
+check "an experiment cuts a pod off" in_cluster 'troupectl exec client -- wget -qO- -T 2 http://web 2>&1 | grep "terminated with exit code 1"'
 check "for its time" in_cluster troupectl exec client -- wget -qO- -T 5 http://web
 check "and passes" in_cluster 'troupectl chaos report cut | grep "Completed, Passed"'
 round_trip() { in_cluster troupectl exec client -- time wget -qO /dev/null -T 20 http://web 2\>\&1 | awk '$1 == "real" {print int($3)}'; }
@@ -79,7 +80,7 @@ rows=0
 for how in stop kill_all cut_power; do
     sql "insert into ends values (chr(65 + $rows)) on conflict do nothing" > /dev/null
     "$how" > /dev/null
-    vm_until '! systemctl is-active one' > /dev/null
+    vm_until 'fails_with "^(inactive|failed)" systemctl is-active one' > /dev/null
     delegated dev start one
     check_text "it has all its rows after $how" "^$((rows += 1))$" "$(sql 'select count(*) from ends')"
 done

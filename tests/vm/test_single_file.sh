@@ -20,7 +20,7 @@ bare_objects > "$files/web.yaml"
 vm_make_disk
 vm_boot
 note "$(vm 'uname -rm; systemctl --version | head -n 1' | paste -sd ';')"
-check "the machine has none of a node's programs" vm '! type -p containerd runc crun iptables nft haproxy | grep .'
+check "the machine has none of a node's programs" vm 'finds_nothing type -p containerd runc crun iptables nft haproxy'
 
 IP_OF[vm]=$VM_IP
 runs_from() { vm 'readlink "/proc/$(systemctl show --value -p MainPID troupe)/exe"'; }
@@ -44,4 +44,4 @@ check_text "after a power cut the new version starts" -second/bin/troupe "$(runs
 check "and the pod answers" until_true "$VM_LIMIT_S" bare_answers vm
 
 check_text "uninstall keeps the store" ' /var/lib/troupe/store$' "$(vm troupe uninstall --yes)"
-check "unit, programs and processes are gone" vm '! systemctl cat troupe && test ! -e /opt/troupe && ! pgrep "troupe|containerd|haproxy|httpd"'
+check "unit, programs and processes are gone" vm 'fails_with "No files found" systemctl cat troupe && test ! -e /opt/troupe && finds_nothing pgrep "troupe|containerd|httpd" && finds_nothing pgrep haproxy'

@@ -60,7 +60,7 @@ vm "$ON_W1 ip link delete troupe-wg"
 check "a deleted device comes back" reaches m1 w1
 check_changed "with a new key" "$key" "$(vm 'wg show troupe-wg peers')"
 check_text "no packet of a pod was sent in clear text" '^0$' "$(clear_packets)"
-check_empty "no node reports a problem of the tunnel" vm "! $CTL get nodes -o yaml | grep -E 'PodsUnreachable|TunnelRulesMissing'"
+check "no node reports a problem of the tunnel" prints_no_line 'PodsUnreachable|TunnelRulesMissing' vm "$CTL get nodes -o yaml"
 
 # ---- the other features that need the kernel ------------------------------------------------------------------------
 vm "ip address add 2001:db8::1/64 dev up0 nodad; ip -n router address add 2001:db8::2/64 dev outside nodad"
@@ -79,5 +79,5 @@ for address in 192.0.2.50 2001:db8::50; do check "the load balancer answers at $
 check "by nftables" vm 'nft list table ip6 troupe_services | grep 2001:db8::50'
 vm "$CTL create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: pods},
     spec: {podSelector: {}, ingress: [{from: [{podSelector: {}}]}]}}'" > /dev/null
-for address in 192.0.2.50 2001:db8::50; do check "a policy closes $address" vm_until "! $(from_router $address)"; done
+for address in 192.0.2.50 2001:db8::50; do check "a policy closes $address" vm_until "fails_with '^exit 124|connect: ' $(from_router $address)"; done
 check "and admits a pod of the other node" reaches w1 m1

@@ -9,8 +9,8 @@
 #   vm_reboot; vm_power_cut
 #
 # The machine is $VM_IP on the lab's switch, so `from_lan curl …` reaches it. Commands go through a serial port and
-# work without a network. The processor is emulated, and the machine's clock counts its instructions: a busy
-# computer makes the test slower, but causes no timeout in the machine.
+# work without a network. The machine uses KVM where that works, unless VM_EMULATE=1. Otherwise the processor is
+# emulated, and the machine's clock counts its instructions: a busy computer then causes no timeout in the machine.
 VM_IP=$NET.11 VM_DIR=$WORK/vm VM_PID='' VM_TAP=tap0 VM_MAC=52:54:00:12:34:56
 VM_LIMIT_S=900 # of the wall clock, for a boot or one command
 
@@ -42,14 +42,24 @@ vm_make_disk() { # [PACKAGE…]; it also gets what is in $VM_DIR/files
 vm_needs() { check "$@"; [ "$FAILURES" = 0 ] || exit 1; } # WHAT COMMAND…
 vm_add_disk() { vm_needs "a second disk" mkfs.ext4 -q "${@:2}" "$VM_DIR/second-disk" "$1"; } # SIZE [MKFS-OPTION…]
 
+# In a virtual machine without nested virtualization, /dev/kvm may open and yet run no kernel. The flags show that.
+vm_has_kvm() {
+    [ -z "${VM_EMULATE:-}" ] && [ "$VM_ARCH" = "$(dpkg --print-architecture)" ] && [ -c /dev/kvm ] &&
+        { : <> /dev/kvm; } 2> /dev/null && { [ "$VM_ARCH" != amd64 ] || grep -qE '^flags.* (vmx|svm)( |$)' /proc/cpuinfo; }
+}
 # With a newer processor the kernel clears and copies memory byte by byte, which is slow in an emulator.
 vm_boot() {
-    local machine=(qemu-system-x86_64 -M q35 -cpu Westmere) console=ttyS0 line disks=(-drive "file=$VM_DIR/disk,format=raw,if=virtio,cache=unsafe")
+    local machine=(qemu-system-x86_64 -M q35) processor=(-cpu Westmere -icount shift=0)
+    local console=ttyS0 line disks=(-drive "file=$VM_DIR/disk,format=raw,if=virtio,cache=unsafe")
     [ ! -e "$VM_DIR/second-disk" ] || disks+=(-drive "file=$VM_DIR/second-disk,format=raw,if=virtio,cache=unsafe")
-    [ "$VM_ARCH" = amd64 ] || machine=(qemu-system-aarch64 -M virt -cpu cortex-a72) console=ttyAMA0
+    [ "$VM_ARCH" = amd64 ] || machine=(qemu-system-aarch64 -M virt) processor=(-cpu cortex-a72 -icount shift=0) console=ttyAMA0
+    if vm_has_kvm; then
+        processor=(-accel kvm -cpu host)
+        [ "$VM_ARCH" = amd64 ] || processor+=(-M gic-version=host)
+    fi
     rm -f "$VM_DIR"/port.{in,out}; mkfifo "$VM_DIR"/port.{in,out}
     exec {VM_IN}<> "$VM_DIR/port.in" {VM_OUT}<> "$VM_DIR/port.out"
-    ip netns exec "$LAB-lan" "${machine[@]}" -icount shift=0 -m 1024 -nodefaults -display none -no-reboot \
+    ip netns exec "$LAB-lan" "${machine[@]}" "${processor[@]}" -m 1024 -nodefaults -display none -no-reboot \
         -chardev "file,id=console,path=$VM_DIR/console.log,append=on" -serial chardev:console \
         -kernel "$VM_DIR/kernel" -initrd "$VM_DIR/initrd" \
         -append "console=$console quiet mitigations=off init_on_alloc=0 cryptomgr.notests net.ifnames=0 panic=1 rw ${VM_KERNEL_OPTIONS:-} vm_address=$VM_IP/24 vm_router=$NET.1" \
@@ -65,7 +75,7 @@ vm_boot() {
     exit 1
 }
 vm_is_on() { [ -n "$VM_PID" ] && kill -0 "$VM_PID" 2> /dev/null; }
-vm_is_off() { ! vm_is_on; }
+vm_is_off() { [ -z "$VM_PID" ] || [ ! -e "/proc/$VM_PID" ]; }
 vm_answer() { # prints the next line that tests/vm/agent sends
     local line='' part end=$((SECONDS + VM_LIMIT_S))
     until IFS= read -rt 1 -u "$VM_OUT" part; do

@@ -9,7 +9,7 @@ check_text "the folder's path is printed" "^$PWD/assets$" "$(user troupe dev ass
 user sh -c 'mkdir real; echo mine > real/etcd'
 check_text "a real etcd is not replaced" "exists.* mine$" "$(user troupe dev assets real 2>&1) $(< real/etcd)"
 check "etcd's help has --unsafe-no-fsync" user sh -c 'assets/etcd --help | grep -E "^\s*--unsafe-no-fsync\b"'
-check "kube-apiserver's help lacks --insecure-port" user sh -c 'assets/kube-apiserver --help > help && ! grep insecure-port help'
+check "kube-apiserver's help lacks --insecure-port" prints_no_line insecure-port user assets/kube-apiserver --help
 
 # ---- certificates, as envtest makes them ----------------------------------------------------------------------------
 certificate() { # NAME SUBJECT [OPTIONS…]

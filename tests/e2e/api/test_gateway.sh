@@ -222,9 +222,8 @@ ctl -n kube-system delete configmap extension-apiserver-authentication > /dev/nu
 check "the ConfigMap with the CAs comes back" until_true 30 ctl -n kube-system get configmap extension-apiserver-authentication
 ctl -n kube-system get configmap extension-apiserver-authentication \
     -o 'jsonpath={.data.requestheader-client-ca-file}' > "$WORK/front-proxy.crt"
-discovered() { # REGEX: in aggregated discovery, which kubectl reads first
-    as admin GET /apis -H 'Accept: application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' | grep -qE -- "$1"
-}
+discovery() { as admin GET /apis -H 'Accept: application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' --fail; }
+discovered() { discovery | grep -qE -- "$1"; } # REGEX: in aggregated discovery, which kubectl reads first
 ctl apply -f - > /dev/null << Y
 $(host_service guests "python3, $WORK/api_server.py, '8443', $WORK/guests.crt, $WORK/guests.key, $WORK/front-proxy.crt, modern")
 kind: APIService
@@ -354,7 +353,7 @@ check_text "a command in a pod that is not there: the answer's code says so" '^4
 check_text "… and to a user without the right" '^403$' \
     "$(upgrade jane '/api/v1/namespaces/default/pods/guests/exec?command=true&stdout=true')"
 for version in 1.1 2; do
-    check "a page that breaks off is none for a client with HTTP/$version either" eval "! as admin GET $page/cut --http$version"
+    check "a page that breaks off is none for a client with HTTP/$version either" fails_with '^exit (18|52|56|92)$' as admin GET "$page/cut" --http$version
 done
 in_browser() { # PATH PROTOCOL [MESSAGE]: the text messages of a WebSocket, a line each
     on m1 python3 - "$IP" "$WORK/ca.crt" "$WORK/admin.crt" "$WORK/admin.key" "$@" <<'PYTHON'
@@ -398,7 +397,7 @@ ctl create namespace waiting > /dev/null; ctl delete namespace waiting --wait=fa
 check "a deleted namespace waits for it" ctl wait namespace/waiting --for=condition=NamespaceDeletionDiscoveryFailure --timeout="$(limit_s 30)s"
 ctl delete apiservice v1.guests.example.com > /dev/null
 check "until its APIService is deleted" ctl wait namespace/waiting --for=delete --timeout="$(limit_s 30)s"
-check "without its APIService the group is gone" until_true 10 eval "! discovered guests.example.com"
+check "without its APIService the group is gone" until_true 10 prints_no_line guests.example.com discovery
 
 kubectl=$("$here/tests/fetch_kubectl" 33 2>&1) || { skip "kubectl" "$kubectl"; exit 0; }
 kubectl+=/kubectl

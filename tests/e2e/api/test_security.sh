@@ -131,7 +131,7 @@ check_text "and none fails" '^2$' "$(wc -l <<< "$codes")"
 check_text "an administrator does not wait" '^ *400 200 $' "$(many --cert "$WORK/admin.crt" --key "$WORK/admin.key")"
 
 # The store's files hold the Secret in no readable form, before and after a change of the key.
-hidden() { ! grep -rqa sesame "$WORK/m1/data"; }
+hidden() { finds_nothing grep -rla -D skip sesame "$WORK/m1/data"; }
 word() { api GET $core/secrets/s | grep -o '"word":"[^"]*"'; }
 check_text "a Secret is read as it was written" '"word":"c2VzYW1l"' "$(word)"
 check "the store holds it encrypted" hidden

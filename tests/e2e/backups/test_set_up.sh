@@ -127,14 +127,14 @@ fi
 check "a backup on another master" t m2 backup
 name=$(t m2 backup --list | awk '$6 == "good" {print $1; exit}')
 set_up m1 --backup-keep 30 > /dev/null; t m1 backup > /dev/null
-check_empty "no log has the password" sh -c '! grep -rlF "$0" "$@"' "$(password)" "$WORK"/{m1,m2,m3,w1}/data/troupe.log
+check "no log has the password" finds_nothing grep -rlF -- "$(password)" "$WORK"/{m1,m2,m3,w1}/data/troupe.log
 t m1 snapshot save "$WORK/snapshot" > /dev/null
-check_empty "nor has the store" sh -c 'test -s "$1" && ! grep -alF "$0" "$1"' "$(password)" "$WORK/snapshot"
+check "nor has the store" finds_nothing grep -alF -- "$(password)" "$WORK/snapshot"
 
 # ---- the end of a set-up
 check_text "the set-up ends" 'has ended' "$(set_up m1 --end --yes)"
 check "a backup is only a file then" t m2 backup
-check_empty "and no keyring has the password" sh -c '! grep -rlF "$0" "$@"' "$(password)" "$WORK"/{m1,m2,m3}/data/pki
+check "and no keyring has the password" finds_nothing grep -rlF -- "$(password)" "$WORK"/{m1,m2,m3}/data/pki
 
 # ---- all masters and the volume are lost
 folder=$WORK/w1/data/volumes/$(volume_of a)

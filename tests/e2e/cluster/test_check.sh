@@ -10,7 +10,7 @@ printf 'kind: Controllers\nnodeSilentAfter: 5s\nnodeUnheardAfter: 60s\n' > "$WOR
 run_check() { local h=$1; shift; cluster "$h" check "$@" 2>&1; echo "exit $?"; }
 run_status() { cluster m1 status "$@" 2>&1; echo "exit $?"; }
 problems() { cluster m1 status -o json 2> /dev/null | python3 -c 'import json, sys; print(*(p["id"] + "/" + p["name"] for p in json.load(sys.stdin)["problems"]))'; }
-is_clean() { ! ctl get namespace troupe-check && prints_nothing ctl get pods -A -o name; }
+is_clean() { prints_no_line /troupe-check ctl get namespaces -o name && prints_nothing ctl get pods -A -o name; }
 
 # ---- before a start ----------------------------------------------------------------------------------------------
 said=$(run_check m1 --master)

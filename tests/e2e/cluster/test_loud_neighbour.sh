@@ -89,7 +89,7 @@ Y
     from_lan ip route add "$ip" via "$IP"
     await $SOON_S who_says lan "$ip:8080" 'web .*'
     ctl -n "$ns" create -f - > /dev/null <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}'
-    is_closed() { ! who_ask lan "$ip:8080" 5 && who_ask m1 "$ip:8080"; }
+    is_closed() { cannot_connect who_ask lan "$ip:8080" 5 && who_ask m1 "$ip:8080"; }
     soon "$ns: a policy is enforced" is_closed
     note "most memory so far: $(($(cat "$group/$peak") >> 20)) MiB"
 }

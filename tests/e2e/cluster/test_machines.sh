@@ -71,7 +71,8 @@ for h in m1 m2 w n1; do tell "$h" m3; done
 start m3 master > "$WORK/m3/start.log" 2>&1 & third=$!
 soon "a new master is linked to the others" log_says m3 "link/connect:${IP_OF[m1]}:6441: master-1: linked"
 soon "the worker connects to it by itself" log_says n1 "link/connect:${IP_OF[m3]}:6440: master-3: linked"
-member_is() { troupe m1 member list --run-dir "$WORK/m1/run" --data "$WORK/m1/data" | grep -qE "^$1 +$2"; } # MEMBER ROLE
+member_list() { troupe m1 member list --run-dir "$WORK/m1/run" --data "$WORK/m1/data"; }
+member_is() { member_list | grep -qE "^$1 +$2"; } # MEMBER ROLE
 soon "it becomes a member of the store by itself" member_is master-3 voter
 wait $third && ok "the new master serves" || { not_ok "the new master serves"; sed 's/^/#   /' "$WORK/m3/start.log"; }
 check "through the new master, too, the worker is known" ctl_on m3 get node node-1
@@ -86,11 +87,11 @@ check "a worker is removed" ctl_on m2 delete machine node-1 --timeout=30s
 soon "the masters refuse its key" log_says m1 "connection to node-1 lost: machine node-1 was removed"
 check_text "its Node is deleted" 'nodes "node-1" not found' "$(ctl_on m2 get node node-1 2>&1)"
 [ "$(pids)" = "$before" ] && ok "no master was restarted" || not_ok "no master was restarted: $before, now $(pids)"
-! log_says m1 "connection to master-[23] lost" && ! log_says m2 "connection to master-[13] lost" && ok "the masters' links were not interrupted" || { not_ok "the masters' links were not interrupted"; grep -h "lost" "$WORK"/m?/data/troupe.log | sed 's/^/#   /'; }
+finds_nothing log_says m1 "connection to master-[23] lost" && finds_nothing log_says m2 "connection to master-[13] lost" && ok "the masters' links were not interrupted" || { not_ok "the masters' links were not interrupted"; grep -h "lost" "$WORK"/m?/data/troupe.log | sed 's/^/#   /'; }
 
 # ---- a master that goes -----------------------------------------------------------------------------------
 check "a master is removed" ctl_on m2 delete machine master-3 --timeout=30s
-! member_is master-3 '' && ok "it is no member of the store" || not_ok "it is no member of the store"
+check "it is no member of the store" prints_no_line '^master-3 ' member_list
 soon "the others refuse its key" log_says m1 "connection to master-3 lost: machine master-3 was removed"
 has_machines master-1 master-2 witness && ok "the other machines stay" || not_ok "the other machines stay"
 
@@ -108,4 +109,4 @@ soon "the other master and the witness go on" ctl_on "$rest" create configmap af
 
 # ---- many changes -----------------------------------------------------------------------------------------
 for _ in $(seq 50); do touch "$WORK/w/config/machines/other.txt"; wait_s 0.1; done
-! log_says w "hung:" && ok "a folder that changes all the time keeps no process from its watchdog" || not_ok "a folder that changes all the time keeps no process from its watchdog"
+finds_nothing log_says w "hung:" && ok "a folder that changes all the time keeps no process from its watchdog" || not_ok "a folder that changes all the time keeps no process from its watchdog"

@@ -53,7 +53,7 @@ until_true 5 are_home > /dev/null && ok "and the processes have ended" || { not_
 # ---- a segfault where all are threads of one process -----------------------------------------------------
 began=$(now_ms) victim=$(pid_of main)
 ctl chaos crash scheduler/m1 > /dev/null
-gone() { ! on m1 kill -0 "$victim"; }
+gone() { on m1 test ! -e "/proc/$victim"; }
 await 5 gone; await 5 api_answers
 check_time "a segfault of the one process: the API answers again" $(($(now_ms) - began)) 1000
 ctl scale deployment web --replicas=4 > /dev/null

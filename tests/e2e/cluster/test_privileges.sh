@@ -100,15 +100,14 @@ check "and the store takes writes again" await 30 ctl create configmap after-cop
 mv "$DATA/store" "$DATA/real"
 check "the loss of the store's folder is reported" await 30 grep -q 'store is missing or empty' "$WORK/m1/run/store-replaced"
 mv "$DATA/copy" "$DATA/store"
-names_copy() { cluster m1 status | grep 'store was replaced while Troupe runs'; }
-check "status names a copy in the place of the store" await 30 names_copy
+check "status names a copy in the place of the store" await 30 has_problem FolderReplaced cluster m1 status
 mv "$DATA/store" "$DATA/copy" && mv "$DATA/real" "$DATA/store"
-check "until the store is back" await 30 eval '! names_copy'
+check "until the store is back" await 30 lacks_problem FolderReplaced cluster m1 status
 check_text "the process has kept its data" "^$pid configmap/after-copy\$" "$(pid_of m1) $(ctl get configmap after-copy -o name)"
 
 down() { troupe m1 down --run-dir "$WORK/m1/run"; }
 check "the master stops" down
-check "no keeper is left" await 10 eval '! on m1 pgrep -x troupe-keeper'
+check "no keeper is left" await 10 finds_nothing on m1 pgrep -x troupe-keeper
 echo 'separate: false' >> "$CONFIG/topology.yaml"
 check "a topology that stays whole starts on these data" cluster m1 up -d
 check_text "with one process, as root" '^1 0$' "$(on m1 pgrep -cf 'troupe actor-process') $(user_of m1 m1)"

@@ -72,7 +72,7 @@ check_text "no container was restarted" "^(0 ?)+$" "$(ctl get pods -l app=box -o
 
 # ---- faults by the names of processes and of the node ----------------------------------------------------
 sleeps() { on m1 grep -q '^State:.*stopped' "/proc/$(pid_of "$1")/status"; }
-wakes() { ! sleeps "$1"; }
+wakes() { on m1 grep '^State:.[RSD]' "/proc/$(pid_of "$1")/status"; }
 # Who slept for long was cut off by the others: its connections are new ones, a moment after it wakes.
 all_known() { [ "$(known)" = 7 ]; }
 slept() { # WHAT: the command is answered before the sleep begins

@@ -12,7 +12,7 @@ rotate() { t "$1" rotate "${@:2}" --timeout "$(limit_s 30)"; } # HOST WHAT…
 down() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; }
 voters_are() { [ "$(t m1 member list --timeout 3 | grep -cE 'voter +[0-9]+ +0 ')" = "$1" ]; }
 in_pod() { ctl exec steady -- cat "/var/run/secrets/kubernetes.io/serviceaccount/$1"; }
-pod_has_other() { in_pod "$1" > "$WORK/seen" && ! cmp -s "$WORK/seen" "$WORK/old.$1"; }
+pod_has_other() { in_pod "$1" > "$WORK/seen" && fails_with '^exit 1$' cmp -s "$WORK/seen" "$WORK/old.$1"; }
 container() { ctl get pod steady -o 'jsonpath={.status.containerStatuses[0].containerID}'; }
 unpack() { # KUBECONFIG NAME
     local key
@@ -80,7 +80,7 @@ check "and both CAs" until_true 30 pod_has_other ca.crt
 touch "$WORK/stop"; wait "$asker"
 check_text "no request with old credentials has failed" '^200$' "$(sort -u "$WORK/codes" | xargs)"
 in_pod token > "$WORK/new.token"
-is_renewed() { unpack "$WORK/m3/config/admin.conf" new && ! cmp -s "$WORK"/{old,new}.client-certificate && openssl x509 -in "$WORK/new.client-certificate" -noout -issuer | grep troupe-ca-; }
+is_renewed() { unpack "$WORK/m3/config/admin.conf" new && fails_with '^exit 1$' cmp -s "$WORK"/{old,new}.client-certificate && openssl x509 -in "$WORK/new.client-certificate" -noout -issuer | grep troupe-ca-; }
 check "admin.conf is renewed on another master" until_true 70 is_renewed
 check_text "new credentials are accepted" '^200 200$' "$(on_all by_cert new) $(on_all by_token new.token)"
 check_text "both public keys are published" '^2$' "$(from_lan curl -sS --cacert "$WORK/old.ca.crt" -H "Authorization: Bearer $(cat "$WORK/new.token")" \
@@ -118,7 +118,8 @@ said=$(rotate m2 machine --all)
 check_text "all machines get new keys" '^4$' "$(grep -c 'has a new key' <<< "$said")"
 check_text "the users whose files work no more are named" 'old keys of masters: anna. They work no more' "$said"
 ctl delete machine anna > /dev/null
-check_empty "the cluster has none of the old ones" sh -c '! echo "$1" | grep -F -- "$2"' - "$(for h in "${HOSTS[@]}"; do key_of "$h"; done)" "$before"
+has_no_old_key() { local h key; for h in "${HOSTS[@]}"; do key=$(key_of "$h") && finds_nothing grep -F -- "$before" <<< "$key" || return; done; }
+check "the cluster has none of the old ones" has_no_old_key
 check "the worker answers" until_true 30 in_pod token
 check_text "its upgrade --check asks the masters" 'This worker may be restarted now' "$(t w1 upgrade --check)"
 check "the masters are linked" until_true 30 voters_are 3

@@ -98,15 +98,14 @@ open(sys.argv[2], "w").close()
 while os.path.exists(sys.argv[2]): time.sleep(0.2)' "$2" "$3" &
     await 30 test -e "$3"
 }
-refuses() { t m1 status | grep 'm2.*could not start with a new setting'; }
 take_port m2 7443 "$WORK/port-taken"
 check "a port that only m2 has in use is set" until_true 30 t m1 config set apiPort=7443 certSANs=third.example
 check "m2 takes the other key, and serves on" until_true 60 has_name m2 third.example
-check "status says so" until_true 60 refuses
+check "status says so" until_true 60 has_problem 'SettingRefused m2' t m1 status
 check "m2 also starts again" eval 'restart m2 && until_true 60 has_name m2 third.example'
 check "and can take the value back" until_true 60 t m2 config set apiPort=
 check "all serve at the former port" until_true 60 all_answer 200 third
-check "the report ends" until_true 60 eval 'agree && ! refuses'
+check "the report ends" until_true 60 eval 'agree && lacks_problem SettingRefused t m1 status'
 rm "$WORK/port-taken"
 
 echo 'maxPods: 5O' > "$WORK/m2/config/config.yaml"
@@ -154,7 +153,7 @@ await 30 t m3 token create; read -ra line < <(t m3 token create --master | join_
 take_port m4 7443 "$WORK/shared-taken"; take_port m4 6443 "$WORK/default-taken"
 check_text "the join is refused while that port is in use" 'apiPort: .*has the port 7443' "$(cluster m4 join "${line[@]}" --master 2>&1)"
 check "and makes no Machine" prints_no_line '^m4' ctl get machines
-rm "$WORK/shared-taken"; await 30 eval '! on m4 ss -Hltn | grep -w 7443'
+rm "$WORK/shared-taken"; await 30 prints_no_line ':7443 ' on m4 ss -Hltn
 mkdir -p "$WORK/m4/config"; echo "auditLog: $WORK/nowhere/log" > "$WORK/m4/config/config.yaml"
 check_text "it tries the other settings, too" 'setting of the cluster: .*auditLog' "$(cluster m4 join "${line[@]}" --master 2>&1)"
 rm "$WORK/m4/config/config.yaml"

@@ -14,7 +14,7 @@ as_user() { nsenter -t "${INIT_PID[m1]}" -m -u -i -n -p -S 1000 -G 1000 /bin/env
 # ---- an ordinary user -------------------------------------------------------------------------------------------
 ln -s troupe "$WORK/files/troupectl"
 check_text "troupe dev runs without root and without a home" '^default +Active' "$(as_user "$FILE" dev -- troupectl get namespace default)"
-check "its command gets no tools of a node" as_user "$FILE" dev -- sh -c '! which containerd'
+check "its command gets no tools of a node" as_user "$FILE" dev -- sh -c 'which containerd; [ $? = 1 ]'
 check_text "under the name troupectl the file is the client" 'Client Version' "$(as_user /files/troupectl version --client)"
 check_text "it lists its parts" '^containerd	2\.[^	]+	Apache-2.0	containerd ' "$(as_user "$FILE" version --parts)"
 with_haproxy() { as_user "$FILE" version --parts | sed -E "s/^(haproxy.)[^\t]+/\1$1/" | "$here/scripts/check-parts" 2>&1; echo "exit $?"; }
@@ -99,7 +99,7 @@ said=$(m1 troupe uninstall --yes)
 check_text "it says where the volumes stay" '^  volumes +/var/lib/troupe/volumes$' "$said"
 check "and names no option that it lacks" prints_no_line --delete-volumes echo "$said"
 check_text "only another program's folder is left" '^mine$' "$(find "$ROOT"/{opt/troupe,usr/local/bin} -mindepth 1 -printf '%f')"
-check "no process is left" until_true 30 m1 sh -c '! pidof troupe containerd haproxy httpd pause'
+check "no process is left" until_true 30 finds_nothing m1 pidof troupe containerd haproxy httpd pause
 check "it is installed again" m1 "$FILE" install
 check "and starts" m1 troupe up -d
 check "with the data of before" until_true 60 ctl exec db -- grep kept /v/file

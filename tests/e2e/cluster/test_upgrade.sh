@@ -112,7 +112,7 @@ install() { # HOST PROGRAMS
     before=$(containers; processes)
     troupe "$h" down --run-dir "$WORK/$h/run" > /dev/null
     if [ "$h" = m2 ]; then
-        refuses() { ! new_t m3 upgrade --check; }
+        refuses() { fails_with 'do not restart this machine now' new_t m3 upgrade --check; }
         await 30 refuses
         check_text "… and refuses another master meanwhile" 'do not restart this machine now' "$(cat "$WORK/last")"
     fi

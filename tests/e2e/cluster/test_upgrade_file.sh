@@ -98,7 +98,7 @@ if [ -z "$QUICK" ]; then
     check "a trial hangs" await_during $! bare m1 pidof sleep
     bare m1 sh -c 'kill -HUP $(ps | awk "/troupe [u]pgrade .files/ {print \$1}")'
     t m1 down > /dev/null
-    check "troupe down ends a trial" until_true 30 bare m1 sh -c '! pidof sleep && ! pidof troupe'
+    check "troupe down ends a trial" until_true 30 finds_nothing bare m1 pidof sleep troupe
     check "and Troupe can be started again" t m1 up -d
 fi
 check "all machines have the first version" all_have "$FIRST"

@@ -167,7 +167,7 @@ for fault in partition pause; do
 done
 await 60 is_whole
 ctl chaos partition 'node/master-*' --for=5m > /dev/null
-is_refused() { ! writes; }
+is_refused() { fails_with 'Timeout|ServiceUnavailable|no answer' writes; }
 soon "without a quorum no write succeeds" is_refused
 check "the fault can still be cleared" ctl chaos clear
 for fault in "delay process/master-3 --delay=50ms" "disk-slow disk/master-1 --delay=50ms"; do

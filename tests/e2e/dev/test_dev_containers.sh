@@ -12,15 +12,14 @@ shows() { local wanted=$1; shift; "$@" 2>&1 | tee /dev/stderr | grep -cE -- "$wa
 address_of() { at troupe dev ports | awk -v of="$1" '$0 ~ of { print $1; exit }' | grep :; } # REGEX
 answers() { local address; address=$(address_of "$1") && on h1 curl -fsS --max-time 3 "${@:2}" "http://$address/"; } # REGEX CURL-OPTION…
 reaches_web() { ctl exec p -- wget -qO- -T 2 http://web; }
-is_refused() { ! reaches_web && ctl exec p -- true; }
+is_refused() { fails_in_pod reaches_web; }
 runs_on() { at troupe dev shell "$1" -- true; } # NODE
-is_off() { ! runs_on "$1"; }                    # NODE
+is_off() { fails_with "no machine $1 runs" runs_on "$1"; } # NODE
 https() { # PATH: with what the kubeconfig has
     local key config; config=$(at printenv KUBECONFIG)
     for key in certificate-authority client-certificate client-key; do sed -n "s/.* $key-data: //p" "$config" | base64 -d > "$key"; done
     on h1 curl -fsS --max-time 5 --cacert certificate-authority --cert client-certificate --key client-key "$(sed -n 's/.* server: //p' "$config")$1"
 }
-has_no_process() { ! on h1 ps -eo uid=,stat=,args= | awk '$1 && $2 !~ /Z/' | grep .; }
 
 # ---- what it needs ------------------------------------------------------------------------------------------------
 said=$(user troupe dev --containers -- true 2>&1)

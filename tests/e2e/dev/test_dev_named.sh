@@ -13,7 +13,6 @@ shows() { local wanted=$1; shift; { "$@" 2>&1 || true; } | tee /dev/stderr | gre
 fetch() { on h1 curl -fsS --noproxy '*' --max-time 3 "http://127.0.0.1:$1/file"; }       # PORT
 dev() { user troupe dev "$@" 2>&1; }
 kill_all() { on h1 pkill -KILL -u 65534; await 30 has_no_process; }
-has_no_process() { ! on h1 ps -eo uid=,stat=,args= | awk '$1 && $2 !~ /Z/' | grep .; }
 
 # ---- simulated nodes ----------------------------------------------------------------------------------------------
 cluster=sim

@@ -38,7 +38,7 @@ forgetful() { explore forgetful --apply widget.yaml --fault lost:1:create:config
 check_text "an exit of the program gives a warning" 'Warning, with lost.*exits with code 3' "$(forgetful --run 'sleep 777 &')"
 check "a step's processes end with the run" prints_no_line 'sleep 777' on h1 ps -eo args
 rm cloud
-check_text "a check that cleans up does not hide its failure" 'Finding 1, with lost' "$(forgetful --check '! rm cloud')"
+check_text "a check that cleans up does not hide its failure" 'Finding 1, with lost' "$(forgetful --check 'if rm cloud; then false; fi')"
 by_token() { user troupe dev explore --quiet 1s --timeout 1s --fault conflict:0:update:configmaps:1:by-token "$@" -- python3 tokens.py 2>&1; }
 check_text "a write with the token of a service account gets its fault" 'data.updated is not set' "$(by_token)"
 cat > policy.yaml << 'Y'

@@ -88,7 +88,7 @@ check "an older backup is restored" t m1 restore "$WORK/rescue.backup" --yes
 # ---- three masters
 # shellcheck disable=SC2086
 for h in m2 m3; do check "master $h joins" cluster "$h" join $line --master; done
-is_whole() { says '1 of 3 members may fail' m1 status && ! says 'damaged' m1 status; }
+is_whole() { says '1 of 3 members may fail' m1 status && prints_no_line damaged t m1 status; }
 is_repaired() { compgen -G "$WORK/$1/*/store.before-*/damaged" && [ ! -e "$WORK/$1/data/store/rejoin" ] && is_whole; }
 await 60 is_whole || exit 1
 fill third; down m3; behind_link m3; damage m3 table-block; t m3 up -d > /dev/null

@@ -60,7 +60,7 @@ export KILL_COPY=1 # a copy of the typed process does the work
 # new cluster may serve already; what it acknowledges then must stay.
 # A start that the killed command has only just spawned is refused.
 runs() { on "$CTL_HOST" pgrep -f '^troupe run' > /dev/null; }
-was_refused() { ! runs && says 'is unfinished' t "$CTL_HOST" status; }
+was_refused() { finds_nothing runs && says 'is unfinished' t "$CTL_HOST" status; }
 accepts_or_ends() { was_refused || { ctl create configmap "meanwhile-$STEP" && touch "$WORK/accepted"; }; }
 finishes() { # COMMAND…
     local serves=

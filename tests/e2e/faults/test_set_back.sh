@@ -72,14 +72,14 @@ check "and that one names it" until_true 60 says m3 'm[12] is refused.*set back'
 check "the worker follows neither" until_true 60 says m1 'w1 is refused'
 check "and keeps its pod" pod_runs 1002
 check "the later history is given up as advised" replace m3 m1
-check "the worker follows now" until_true 60 eval '! pod_runs 1002 && w1_is_ready m1'
+check "the worker follows now" until_true 60 eval 'finds_nothing pod_runs 1002 && w1_is_ready m1'
 check "status is green" until_true 60 t m3 status
 
 # ---- all go back
 take_snapshot m1 m2 m3 > /dev/null
 start_pod 1003 > /dev/null
 go_back m1 m2 m3; up m1 m2 m3 > /dev/null
-check "the worker follows by itself" until_true 60 eval '! pod_runs 1003 && w1_is_ready m1'
+check "the worker follows by itself" until_true 60 eval 'finds_nothing pod_runs 1003 && w1_is_ready m1'
 check "status is green" until_true 60 t m1 status
 check "the first pod still runs" pod_runs 1001
 

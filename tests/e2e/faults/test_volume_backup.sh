@@ -160,7 +160,7 @@ ctl create -f - > /dev/null << 'Y'
 {kind: ValidatingAdmissionPolicyBinding, apiVersion: admissionregistration.k8s.io/v1, metadata: {name: refuse},
  spec: {policyName: refuse, validationActions: [Deny]}}
 Y
-is_refused() { ! kubectl create --dry-run=server -f - <<< '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: x}}'; }; await 30 is_refused
+is_refused() { fails_with 'no writes' kubectl create --dry-run=server -f - <<< '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: x}}'; }; await 30 is_refused
 said=$(t m1 backup | tr '\n' ' '); ctl delete validatingadmissionpolicybinding refuse > /dev/null
 check_text "a backup is made although its object is refused" 'makes the backup itself.*no writes.*shop/a: copied.*verified' "$said"
 check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$said"

@@ -68,5 +68,5 @@ scale 0; set_back w2
 # shellcheck disable=SC2046
 check "the other advice keeps an older folder" ctl $(backup | grep -o 'annotate --overwrite pv [^`]*' | head -n 1)
 check_text "which is copied then" 'shop/a: copied' "$(backup)"
-status_is_clear() { t m1 status > "$WORK/status"; grep '^volumes:' "$WORK/status" && ! grep 'later copy' "$WORK/status"; }
+status_is_clear() { t m1 status > "$WORK/status"; grep '^volumes:' "$WORK/status" && finds_nothing grep 'later copy' "$WORK/status"; }
 check "and no longer reported" until_true 60 status_is_clear

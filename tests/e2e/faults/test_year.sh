@@ -34,7 +34,7 @@ join() { # HOST
     [ "$1" = w1 ] || words+=(--master)
     t "$1" join "${words[@]}" --node "$1" > /dev/null
 }
-is_removed() { ctl_on "$(other_than "$1")" get machines -o name > "$WORK/machines" && ! grep -qx ".*/$1" "$WORK/machines"; }
+is_removed() { ctl_on "$(other_than "$1")" get machines -o name > "$WORK/machines" && finds_nothing grep -x ".*/$1" "$WORK/machines"; }
 join_anew() { is_removed "$1" && { down "$1"; t "$1" reset --yes > /dev/null; join "$1"; }; }
 replace() { # HOST; after a recovery only one master serves
     local words=() h
@@ -237,7 +237,7 @@ step_set_back() {
     (cd "$WORK/$PICK" && rm -rf config "${IMAGED[@]/#/data/}" && cp -a image/config . && cp -a image/data/* data/)
     t "$PICK" up -d --wait 1; SUSPECT_S=$((SECONDS + 20))
 }
-has_clone_stopped() { [ ! -e "$WORK/copy/run/troupe.pid" ] || ! on copy kill -0 "$(cat "$WORK/copy/run/troupe.pid")"; }
+has_clone_stopped() { [ ! -s "$WORK/copy/run/troupe.pid" ] || on copy test ! -e "/proc/$(cat "$WORK/copy/run/troupe.pid")"; }
 step_clone() {
     pick "${MACHINES[@]}"; local h=$PICK; echo "$h"
     down "$h"; take_image "$h" "$WORK/copy/image"; t "$h" up -d

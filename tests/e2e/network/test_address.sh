@@ -76,7 +76,7 @@ check "it starts without any address" t m1 up -d
 check_text "status says that it waits for one" 'node m1: it waits for its address, and uses 127.0.0.1' "$(t m1 status)"
 soon "so does its node" ctl wait --for=condition=AddressAwaited node/m1 --timeout=1s
 move m1 50
-serves_without_waiting() { t m1 status > "$WORK/status" && grep '1 of 1 are Ready' "$WORK/status" && ! grep 'waits for its address' "$WORK/status"; }
+serves_without_waiting() { t m1 status > "$WORK/status" && grep '1 of 1 are Ready' "$WORK/status" && finds_nothing grep 'waits for its address' "$WORK/status"; }
 soon "until the address is back" serves_without_waiting
 
 down m1; on m1 hostname renamed; move m1 51

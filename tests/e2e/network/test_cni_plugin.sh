@@ -29,9 +29,9 @@ serves_in() { [[ $(ip_of m1) = "$1".* ]] && on m1 curl -sf -m 1 "http://$(ctl ge
 # ---- no plugin yet -----------------------------------------------------------------------------------------------
 set_network podNetwork=none
 eventually "the node is NotReady, and says why" has_condition m1 Ready 'podNetwork is none: install a CNI plugin.*/etc/cni/net.d'
-check "Troupe's bridge is gone" fails has_device m1 cni0 .
+check "Troupe's bridge is gone" lacks_device m1 cni0
 check "so is its network configuration" test ! -e "$WORK/m1/data/cni/10-troupe.conflist"
-check "and its route to the other node" fails has_route m1 '^10.244'
+check "and its route to the other node" lacks_route m1 '^10.244'
 check "the route to services stays" has_route m1 '^10.96'
 check "a pod with hostNetwork starts" host_pod late
 

@@ -67,7 +67,7 @@ ctl delete service ssh > /dev/null
 POD_B="[$(field_of pod/b '.status.podIPs[1].ip')]:8080"
 ctl create -f - > /dev/null <<< "{kind: NetworkPolicy, apiVersion: networking.k8s.io/v1, metadata: {name: only-pods},
     spec: {podSelector: {}, ingress: [{from: [{podSelector: {}}]}]}}"
-is_closed() { ! who_ask m1 "$POD_B" 1; }
+is_closed() { cannot_connect who_ask m1 "$POD_B" 1; }
 check "a policy closes a pod's IPv6 address" until_true 20 is_closed
 check "and admits the pods that it names" until_true 20 who_says pod/a "$POD_B" "b $POD_A"
 check "also on the same node" until_true 20 who_says pod/near "$POD_B" 'b fd00.*'

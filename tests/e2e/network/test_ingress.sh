@@ -13,8 +13,9 @@ soon() { local what=$1; shift; check "$what" until_true 15 "$@"; } # WHAT COMMAN
 fetch() { from_lan curl -s --noproxy '*' --max-time "$(limit_s 5)" --path-as-is --connect-to "::${AT:-$W1}:" -w ' %{http_code}' "$@"; }
 events_of() { ctl get events --field-selector "involvedObject.name=$1" -o jsonpath='{range .items[*]}{.reason} {.message}{"\n"}{end}'; }
 addresses_of() { echo "[$(ctl get ingress "$1" -o jsonpath='{.status.loadBalancer.ingress[*].ip}')]"; }
+# shellcheck disable=SC2120
 haproxies() { on "${1:-w1}" pgrep -x -r D,R,S haproxy; }
-has_none() { ! haproxies "$1" && [ ! -e "$WORK/$1/run/ingress" ]; }
+has_none() { finds_nothing haproxies "$1" && [ ! -e "$WORK/$1/run/ingress" ]; }
 set_ingress() { cluster m1 network "ingress=$1" > /dev/null; }
 to() { echo "{service: {name: ${2:-echo}, port: {$([[ $1 = [0-9]* ]] && echo number || echo name): $1}}}"; } # PORT [SERVICE]
 path() { echo "{pathType: $1, path: $2, backend: $(to "$3" "${4:-}")},"; }                               # TYPE PATH PORT [SERVICE]

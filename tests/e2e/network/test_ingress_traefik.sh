@@ -50,6 +50,6 @@ paste "$WORK/traefik.out" "$WORK/troupe.out" | awk -F '\t' '$2 != $4 && $2 ~ /^s
 grep -v '^#\|^$' "$here/tests/data/ingress_differences" > "$WORK/known"
 note "$(wc -l < "$WORK/troupe.out") requests; Traefik serves $(grep -c $'\tserved' "$WORK/traefik.out"), and Troupe differs in $(wc -l < "$WORK/differences.out") of those"
 check "both have got all requests" cmp <(cut -f 1 "$WORK/traefik.out") <(cut -f 1 "$WORK/troupe.out")
-is_explained() { ! grep -vEf "$WORK/known" "$WORK/differences.out"; }
+is_explained() { finds_nothing grep -vEf "$WORK/known" "$WORK/differences.out"; }
 check "each difference has a reason" is_explained
 while read -r pattern; do check "there still is the difference $pattern" grep -qE -- "$pattern" "$WORK/differences.out"; done < "$WORK/known"

@@ -52,7 +52,7 @@ check "a node's second address serves, too" until_true 10 who_says lan "$OUTER:8
 check "except for the port of a program" until_true 10 who_says lan "$OUTER:2222" machine
 check_agreement
 network loadBalancerAddresses=first > /dev/null
-is_refused() { ! from_lan timeout 2 bash -c ": < /dev/tcp/$OUTER/80"; }
+is_refused() { cannot_connect who_ask lan "$OUTER:80" 2; }
 check "a setting ends that" until_true 10 is_refused
 
 who_service local 81 "type: LoadBalancer, externalTrafficPolicy: Local"

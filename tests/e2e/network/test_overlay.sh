@@ -16,7 +16,7 @@ eventually "and is reached from there" reaches w2 w1
 check_text "a pod sees the address of its client" "$(ip_of w1).*url:/name" "$(ctl logs w2)"
 check "nodes of one segment keep their direct routes" has_route w1 "^$(range_of m1) via ${IP_OF[m1]} dev eth0"
 check "the tunnel's MTU follows from the node's device" has_device w1 troupe-vxlan 'mtu 1450'
-check_empty "no node has reported a problem meanwhile" sh -c "! grep PodsUnreachable" <<< "$(ctl get events -A)"
+check "no node has reported a problem meanwhile" prints_no_line PodsUnreachable ctl get events -A
 
 ctl create -f - > /dev/null <<< '{apiVersion: v1, kind: Service, metadata: {name: far}, spec: {type: NodePort, selector: {on-node: w2}, ports: [{port: 80, nodePort: 30080}]}}'
 service=$(ctl get service far -o 'jsonpath={.spec.clusterIP}') pod=$(ip_of w2)
@@ -94,7 +94,7 @@ eventually "and is reached again" reaches w1 w2
 # ---- firewall ----------------------------------------------------------------------------------------------------
 on w2 sh -c 'iptables-nft -A INPUT -p tcp -j ACCEPT; iptables-nft -P INPUT DROP'
 eventually "a firewall that closes the port is reported" has_condition w2 FirewallBlocks 'blocks UDP port 8472'
-check "it does stop the traffic" fails pings w1 w2 56
+check "it does stop the traffic" fails_in_pod pings w1 w2 56
 cure=$(condition w2 FirewallBlocks)
 on w2 sh -c "${cure#*sudo }"
 eventually "the finding's command opens it" reaches w1 w2

@@ -61,4 +61,4 @@ check "and IPv4" reaches w1 w2
 check_text "the restart has not changed the pod's addresses" "^$before$" "$(ips_of w1 pod)"
 down w2 > /dev/null
 check "troupe reset" cluster w2 reset --yes
-check "leaves no route of either family" fails has_route w2 .
+check "leaves no route of either family" lacks_route w2 .

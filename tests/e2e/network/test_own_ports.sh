@@ -39,12 +39,12 @@ who_service web 443 "type: LoadBalancer"
 check "a load balancer gets an event" until_true 30 has_event web 'node m1 does not serve port 443/TCP'
 
 # The proxy looks at the ports every 10 s.
-has_rule() { on m1 sh -c 'iptables-legacy-save; iptables-nft-save; nft list ruleset' 2> /dev/null | grep -F "$IP" | grep 'default/web'; }
+rules() { on m1 sh -c 'iptables-legacy-save; iptables-nft-save; nft list ruleset' 2> /dev/null; }
 is_kept_while_down() {
     local end=$((SECONDS + 13))
     while ((SECONDS < end)); do
         on m1 pkill -KILL -f 'actor-process .*--process main --parent'
-        ! has_rule || return
+        prints_no_line "$IP.*default/web|default/web.*$IP" rules || return
         sleep 0.1
     done
 }

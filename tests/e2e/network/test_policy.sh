@@ -27,7 +27,7 @@ policy() { # NAMESPACE/NAME SPEC
 network() { cluster m1 network "$@" > /dev/null; }
 field() { ctl -n "${1%/*}" get pod "${1#*/}" -o jsonpath="{$2}"; } # NAMESPACE/NAME PATH
 has_table() { on "$1" nft list chain inet troupe_policy ingress | grep vmap; }
-lacks_table() { ! on "$1" nft list table inet troupe_policy; }
+lacks_table() { prints_no_line troupe_policy on "$1" nft list tables; }
 
 # The traffic comes from programs of this machine in the network namespaces of pods and hosts.
 cat > "$WORK/peer.py" << 'P'
@@ -58,7 +58,7 @@ try() { # FROM TO PORT SECONDS; the port "udp" is 80/UDP
     else from "$1" timeout "$4" bash -c ": < /dev/tcp/${ADDRESS[$2]}/$3"; fi
 }
 is_open() { try "$@" 1; }
-is_closed() { ! try "$@" 0.3; }
+is_closed() { fails_with '^exit 124$|connect: |^(TimeoutError|ConnectionRefusedError|OSError)' try "$@" 0.3; }
 allowed() { check "$1" until_true 10 is_open "${@:2}"; }
 # A busy machine could look like a refusal, so the kernel must also have recorded the flow.
 was_refused() { # FROM TO PORT

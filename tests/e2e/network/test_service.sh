@@ -102,7 +102,7 @@ s.send(b'\\0\\7\\1\\0\\0\\1\\0\\0\\0\\0\\0\\0\\x05myweb\\7default\\3svc\\7cluste
 check "its actor is killed" ctl chaos kill dns
 check_text "the next one answers at once" "$cluster_ip" "$(names myweb.$zone)"
 node_answers() { on m1 ip -o addr show lo | grep lo:dns > /dev/null; }
-left_to_pods() { ! node_answers; }
+left_to_pods() { prints_no_line lo:dns on m1 ip -o addr show lo; }
 ctl patch service kube-dns -n kube-system -p '{"spec":{"selector":{"app":"other"}}}' > /dev/null
 until_true 10 left_to_pods > /dev/null && ok "an administrator's pods take the DNS service over" || not_ok "an administrator's pods take the DNS service over"
 ctl delete service kube-dns -n kube-system > /dev/null
@@ -133,7 +133,7 @@ for n in 1 2 3; do await 20 answers_with "page-$n"; done # a pod that runs is no
 requests=300
 for i in $(seq $requests); do fetch 30000 "$(limit_s 2)" || echo failed; done | sort | uniq -c > "$WORK/counts"
 sed 's/^/#   /' "$WORK/counts"
-[ "$(grep -c 'page-' "$WORK/counts")" = 3 ] && ! grep -q failed "$WORK/counts" && ok "all three pods answer, none fails, over $requests requests" || not_ok "all three pods answer"
+[ "$(grep -c 'page-' "$WORK/counts")" = 3 ] && finds_nothing grep failed "$WORK/counts" && ok "all three pods answer, none fails, over $requests requests" || not_ok "all three pods answer"
 awk -v n=$requests '/page-/ {d = $1 / n - 1 / 3; if (d < 0) d = -d; if (d > worst) worst = d} END {printf "# furthest from a third: %.1f points\n", worst * 100; exit worst > 0.12}' "$WORK/counts" && ok "each close to a third" || not_ok "each close to a third"
 for part in certificate key; do sed -n "s/.*client-$part-data: //p" "$WORK/m1/run/kubeconfig" | base64 -d > "$WORK/admin.$part"; done
 proxy_reaches() {

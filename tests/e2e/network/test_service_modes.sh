@@ -73,8 +73,8 @@ check_limit() { # MODE
 has_event() { ctl get events --field-selector "involvedObject.name=$1,reason=ShareExceeded" | grep 'node w1 does not serve'; } # SERVICE
 has_table() { on "$1" nft list tables | grep troupe_services; }
 has_chains() { on "$1" iptables-save -t nat | grep -c KUBE-SVC; }
-uses_nftables() { has_table "$1" && ! has_chains "$1"; }
-uses_iptables() { ! has_table "$1" && has_chains "$1"; }
+uses_nftables() { has_table "$1" && prints_no_line KUBE-SVC on "$1" iptables-save -t nat; }
+uses_iptables() { prints_no_line troupe_services on "$1" nft list tables && has_chains "$1"; }
 switch_to() { # MODE [COMMAND…]: the command makes the nodes change to that mode
     local address client
     address=$M1:$(node_port plain)

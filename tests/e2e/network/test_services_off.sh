@@ -53,7 +53,7 @@ check "the chain of another program stays" on m1 iptables -t mangle -S KUBE-VIP-
 check "other machines cannot reach 127.0.0.1" localnet_is 0
 check "nor can pods, whatever their CNI plugin sets" guards_localnet
 eventually "the ports of health checks are free" prints_no_line ":(10249|10256|$HEALTH_PORT) " on m1 ss -ltn
-check "the Service does not answer" fails service_answers
+check "the Service does not answer" cannot_connect service_answers
 eventually "the load balancer lists no address" prints_nothing outer_addresses
 eventually "the Ingress is served" from_lan curl -sf -m 1 "http://$IP/name"
 check "check finds no difference in rules and routes" node_agrees

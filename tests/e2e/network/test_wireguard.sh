@@ -30,11 +30,11 @@ on w1 ip route add 10.244.0.0/16 via "$NET.1" # as an administrator may have don
 # ---- turned on ---------------------------------------------------------------------------------------------------
 set_network podNetwork=wireguard
 for h in "${HOSTS[@]}"; do await 20 has_route "$h" '^unreachable 10.244.0.0/16'; done
-for h in m1 w1; do await 20 fails has_route $h ' via '; done
+for h in m1 w1; do await 20 lacks_route $h ' via '; done
 from_lan nft reset counter inet router clear > /dev/null
 if [ -z "$HAS_WIREGUARD" ]; then
     eventually "a kernel without WireGuard is reported" has_condition w1 PodsUnreachable 'create network device troupe-wg.*modprobe wireguard'
-    check "and its pods are cut off" fails on m1 curl -sf -m 2 "http://$(ip_of w1)/name"
+    check "and its pods are cut off" cannot_connect on m1 curl -sf -m 2 "http://$(ip_of w1)/name"
 fi
 for h in "${HOSTS[@]}"; do provide_device "$h"; done
 eventually "a pod reaches a pod behind NAT" reaches w1 w2
@@ -46,8 +46,8 @@ eventually "a node port leads behind the NAT" from_lan curl -sf -m 2 "http://${I
 check "a node reaches a pod from its own address" on w1 curl -sf -m 5 --interface "${IP_OF[w1]}" "http://$(ip_of w2)/name"
 key=$(on w2 wg show troupe-wg public-key)
 check_text "a node publishes its public key" '^ok$' "$([ "$(offer_of w2)" = "wireguard 1500 $key" ] && echo ok)"
-check "its private key is in no file and no object" fails grep -rqF -D skip --exclude-dir={containerd,images} -- "$(on w2 wg show troupe-wg private-key)" "$WORK"/{m1,w2}
-check "the VXLAN device is gone" fails has_device w2 troupe-vxlan .
+check "its private key is in no file and no object" finds_nothing grep -rlF -D skip --exclude-dir={containerd,images} -- "$(on w2 wg show troupe-wg private-key)" "$WORK"/{m1,w2}
+check "the VXLAN device is gone" lacks_device w2 troupe-vxlan
 eventually "no condition remains" lacks_condition w1 PodsUnreachable
 
 # ---- kills and damage --------------------------------------------------------------------------------------------
@@ -58,7 +58,7 @@ check_text "and keeps the endpoint that the NAT has chosen" "$NET\.1:" "$(on w1 
 check "Troupe stops on a node" down w2
 check "traffic flows on" reaches w1 w2
 on w2 ip link delete troupe-wg
-check "without the device nothing is sent" fails on w2 curl -sf -m 2 "http://$(ip_of w1)/name"
+check "without the device nothing is sent" cannot_connect on w2 curl -sf -m 2 "http://$(ip_of w1)/name"
 provide_device w2
 echo 'noRoutes: true' >> "$WORK/w2/config/config.yaml"
 check "Troupe starts again, with noRoutes" cluster w2 up -d
@@ -76,8 +76,8 @@ check_text "an unencrypted packet with a pod's address is dropped" "^$before$" "
 # ---- turned off --------------------------------------------------------------------------------------------------
 from_lan nft delete table inet router
 set_network podNetwork=auto
-eventually "noRoutes holds again" fails has_route w2 '^unreachable'
-check "and makes no route to the pods of other nodes" fails has_route w2 troupe-vxlan
+eventually "noRoutes holds again" lacks_route w2 '^unreachable'
+check "and makes no route to the pods of other nodes" lacks_route w2 troupe-vxlan
 down w2 > /dev/null
 sed -i /noRoutes/d "$WORK/w2/config/config.yaml"
 check "the node starts without it" cluster w2 up -d

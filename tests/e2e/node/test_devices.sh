@@ -44,7 +44,7 @@ check "a pod with devices runs" until_true 30 is_ready first
 check_text "its init container has got the preferred ones" '^toy-1,toy-2$' "$(ctl logs first -c i)"
 check_text "its container uses one of them again" '^toy-1$' "$(toys_of first)"
 check "it has the device file, and the read-only mount" \
-    ctl exec first -c c -- sh -c 'head -c1 /dev/toy-1 > /dev/null && test -e /manual/calls && ! touch /manual/x'
+    ctl exec first -c c -- sh -c 'head -c1 /dev/toy-1 > /dev/null && test -e /manual/calls && touch /manual/x 2>&1 | grep Read-only'
 check_text "the plugin was called before each container" '^2$' "$(grep -c PreStartContainer "$TOY/calls")"
 check_text "exporters see the devices of the node and the pod" '^node toy-0 toy-1 toy-2;first toy-1;$' "$(tool list | tr '\n' ';')"
 

@@ -119,7 +119,7 @@ check "a hostPath of another type" until_true 60 has_event pipe 'FailedMount.*pi
 check "a folder as a block device" until_true 60 has_event device 'FailedMount.*volumeMode Filesystem, but is specified in volumeDevices'
 
 ctl delete pods --all > /dev/null
-sandboxes_are_gone() { ! on m1 pgrep -x pause && prints_nothing on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers list -q; }
+sandboxes_are_gone() { finds_nothing on m1 pgrep -x pause && prints_nothing on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io containers list -q; }
 check "a label with the name of the runtime's own leaves no sandbox behind" until_true 60 sandboxes_are_gone
 check "no folder of a pod stays below the rootDir" until_true 60 prints_nothing ls "$WORK/m1/kubelet/pods"
 check "the data behind its links stay" test -s "$WORK/disk/f"

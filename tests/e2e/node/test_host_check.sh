@@ -71,7 +71,7 @@ check "the rules are beside those of the firewall" has_rule nft KUBE-SVC-
 check "so is the chain by which containers choose the variant" on m1 iptables-nft -t mangle -S KUBE-IPTABLES-HINT
 eventually "and no longer in the other variant" lacks_rule legacy KUBE-
 eventually "a pod reaches the API through the firewall" reaches_api
-misses_api_directly() { ! ctl exec client -- sh -c "nc -w 1 $IP 6443 < /dev/null"; }
+misses_api_directly() { fails_in_pod ctl exec client -- sh -c "nc -w 1 $IP 6443 < /dev/null"; }
 check "the firewall still guards the node's own address" misses_api_directly
 
 # ---- a pod with host port 53, and one behind a UDP node port -----------------------------------------
@@ -180,12 +180,11 @@ type_cure() { # CONDITION
 blocks() { # WHAT COMMAND
     on m1 sh -c "$2"
     eventually "$1 is a condition" has_condition FirewallBlocks 'drops packets of pods'
-    check "pods are cut off indeed" fails gets_page
+    check "pods are cut off indeed" fails_in_pod gets_page
     check "its command runs" type_cure FirewallBlocks
     eventually "and ends the condition" lacks_condition FirewallBlocks
     eventually "and the block" gets_page
 }
-fails() { ! "$@"; }
 FORWARD='type filter hook forward priority 0;'
 blocks "a chain that ends in reject" "nft 'table inet own { chain pass { $FORWARD ct state established accept; reject; }; }'"
 blocks "a table that accepts pods only for input" "nft 'delete table inet own; table inet own {
@@ -197,7 +196,7 @@ blocks "a rule before those of Troupe" "iptables-nft -I FORWARD -m comment --com
 node_gets_page() { on m1 curl -fsm 1 -o /dev/null "http://$(ctl get pods -l app=web -o 'jsonpath={.items[0].status.podIP}')/"; }
 on m1 sh -c 'iptables-nft -A OUTPUT -o lo -j ACCEPT; iptables-nft -A OUTPUT -m conntrack --ctstate ESTABLISHED -j ACCEPT; iptables-nft -P OUTPUT DROP'
 eventually "a firewall that denies outgoing traffic is a condition" has_condition FirewallBlocks 'connections to pods'
-check "the node is cut off indeed" fails node_gets_page
+check "the node is cut off indeed" cannot_connect node_gets_page
 check "its command runs" type_cure FirewallBlocks
 eventually "and ends the condition" lacks_condition FirewallBlocks
 check "and the block" node_gets_page
@@ -212,7 +211,7 @@ eventually "and ends the condition" lacks_condition FirewallBlocks
 
 on m1 sh -c "ip route add 10.0.0.0/8 via $NET.1 table 52 && ip rule add priority 5270 lookup 52"
 eventually "a routing table that takes the packets for pods is a condition" has_condition PodsUnreachable 'as of a VPN'
-check "pods are cut off indeed" fails gets_page
+check "pods are cut off indeed" fails_in_pod gets_page
 check "its command runs" type_cure PodsUnreachable
 eventually "and ends the condition" lacks_condition PodsUnreachable
 eventually "and the block" gets_page
@@ -272,7 +271,7 @@ check "the cluster starts again" m1_up
 eventually "the overlap is a condition, with a free range" has_condition RangeOverlap '10.244.0.0/24 on eth0.*podRange: 10.42.0.0/16'
 eventually "so are rules that cannot be written" has_condition RulesNotWritten 'services have no rules: iptables-restore: no such match'
 check_text "both are errors" "^False HostError HostError$" "$(condition Ready status) $(condition RangeOverlap reason) $(condition RulesNotWritten reason)"
-has_no_bridge() { ! on m1 ip link show cni0; }
+has_no_bridge() { prints_no_line ': cni0:' on m1 ip -o link; }
 check "no bridge has taken the router's address" has_no_bridge
 rm "$WORK/bin/iptables-nft-restore"
 on m1 ip address del 10.244.0.11/24 dev eth0

@@ -40,7 +40,7 @@ spec=$RUN/containerd/io.containerd.runtime.v2.task/k8s.io/\$id/config.json
 if [ -n "\$verb" ] && [ -e $GATE/closed ]; then
     step=runc-\$verb
     ! grep -qs 'container-type":"sandbox"' "\$spec" || step=sandbox-\$verb
-    ! grep -qs "sandbox-name\\":\\"\$step\\"" "\$spec" || $GATE/.wait "\$step" > /dev/null 2>&1
+    if grep -qs "sandbox-name\\":\\"\$step\\"" "\$spec"; then $GATE/.wait "\$step" > /dev/null 2>&1; fi
 fi
 exec $(command -v runc) "\$@"
 S
@@ -153,7 +153,7 @@ leftovers() {
     on m1 ip -o link show master cni0
     on m1 ps -eo comm,pid,args | grep -E '^(containerd-shim|runc|pause|sleep)'
 }
-nothing_is_left() { ! grep . <<< "$(leftovers 2>&1)"; }
+nothing_is_left() { local all; all=$(leftovers 2>&1); ! grep . <<< "$all"; } # errors count, too
 
 # ---- rounds -----------------------------------------------------------------------------------------------------------
 is_replaced() { local now; now=$("${@:2}") && [ -n "$now" ] && [ "$now" != "$1" ] && ctl get node m1; } # PID COMMAND…

@@ -9,7 +9,7 @@ lab_m1_up
     for i in $(seq "$COUNT"); do printf '  - {name: c%s, image: busybox, command: [sleep, "3600"]}\n' "$i"; done
 } > "$WORK/many.yaml"
 runs() { ctl get pod many --no-headers | grep -q "$COUNT/$COUNT *Running"; }
-is_gone() { ctl get pods --no-headers > "$WORK/pods" 2>&1 && ! grep -q many "$WORK/pods"; }
+is_gone() { prints_no_line many ctl get pods --no-headers; }
 ctl create -f "$WORK/many.yaml" > /dev/null
 took=$(until_true "$LIMIT_S" runs) && ok "$COUNT containers run ($took ms)" || not_ok "$COUNT containers run"
 ctl delete pod many --wait=false > /dev/null

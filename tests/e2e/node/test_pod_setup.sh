@@ -57,7 +57,7 @@ check_text "its secret is in memory" ' /app/sub/tls tmpfs ' "$(ctl exec nested -
 check_text "its token is its user's" '^600 1000$' "$(ctl exec nested -- stat -Lc '%a %u' /var/run/secrets/kubernetes.io/serviceaccount/token)"
 uid=$(ctl get pod nested -o 'jsonpath={.metadata.uid}')
 check "it is deleted" ctl delete pod nested --grace-period=1 --timeout=60s
-unmounted() { ! on m1 grep -q "$uid" /proc/mounts; }
+unmounted() { finds_nothing on m1 grep "$uid" /proc/mounts; }
 check "with its mounts" until_true 60 unmounted
 
 await 60 has later 'initContainerStatuses[0].state' running

@@ -116,8 +116,7 @@ reason() { ctl get pod "$1" -o jsonpath='{.status.phase} {.status.reason}: {.sta
 evicted() { [[ $(reason "$1") == "Failed Evicted: "* ]]; }
 await 60 evicted full; check_text "a pod whose volume grows too large is evicted" '^Failed Evicted: Usage of EmptyDir volume "v" exceeds the limit "1Mi"\. $' "$(reason full)"
 await 60 evicted wordy; check_text "and one that logs too much" '^Failed Evicted: Pod ephemeral local storage usage exceeds the total limit of containers 1Mi\. $' "$(reason wordy)"
-volumes_of() { ls "$WORK/m1/data/pods/$(ctl get pod "$1" -o jsonpath='{.metadata.uid}')/volumes"; }
-has_no_volumes() { ! volumes_of full; }
+has_no_volumes() { local uid; uid=$(ctl get pod full -o jsonpath='{.metadata.uid}') && [ ! -e "$WORK/m1/data/pods/$uid/volumes" ]; }
 check "its volumes are deleted, the pod stays" until_true 20 has_no_volumes
 ready memory; check_text "a volume in memory has its size" '^tmpfs +1024 ' "$(inside memory df -k /v)"
 

@@ -35,7 +35,7 @@ leftovers() {
     on m1 ip -o link show master cni0
     on m1 ps -eo comm,pid,args | grep -E '^(containerd-shim|runc|pause)'
 }
-nothing_is_left() { ! grep . <<< "$(leftovers 2>&1)"; }
+nothing_is_left() { local all; all=$(leftovers 2>&1); ! grep . <<< "$all"; } # errors count, too
 
 # ---- a machine without internet that lacks the image of sandboxes
 mv "$DATA/images/pause.tar" "$WORK"

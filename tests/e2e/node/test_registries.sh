@@ -44,8 +44,9 @@ pod() { # NAME IMAGE [SPEC]
     ctl create -f - > /dev/null <<< "{apiVersion: v1, kind: Pod, metadata: {name: $1}, spec: {terminationGracePeriodSeconds: 0, ${3:-}
         containers: [{name: c, image: '$2', imagePullPolicy: ${POLICY:-Always}, command: [sleep, '3600']}]}}"
 }
-has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E -- "$2"; } # POD REGEX
-is_pulled() { pod "$1" "$2" && until_true 60 has_event "$1" 'Successfully pulled' && ! has_event "$1" 'Failed to pull'; } # POD IMAGE
+events_of() { ctl get events --field-selector "involvedObject.name=$1"; }
+has_event() { events_of "$1" | grep -E -- "$2"; } # POD REGEX
+is_pulled() { pod "$1" "$2" && until_true 60 has_event "$1" 'Successfully pulled' && prints_no_line 'Failed to pull' events_of "$1"; } # POD IMAGE
 is_refused() { pod "$1" "$2" "${4:-}" && until_true 60 has_event "$1" "$3" && ctl delete pod "$1"; } # POD IMAGE REGEX [SPEC]
 
 # ---- a CA and a password
@@ -157,7 +158,7 @@ long_user long 2000 > "$folder/long.tar"
 check "an image with a very long user name is refused" is_refused long lab.test/long:1 'its USER has more than'
 check_empty "and deleted" id_of lab.test/long:1
 long_user huge 17000000 | on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io images import - > /dev/null
-has_no_list() { ! image list; }
+has_no_list() { fails_with 'list of images is unreadable' image list; }
 await 20 has_no_list
 check "one that is there already is reported to pods" is_refused blocked "$PRIVATE" 'images cannot be listed' "$with_login"
 ctl chaos kill kubelet/m1 > /dev/null

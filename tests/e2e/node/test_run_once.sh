@@ -39,9 +39,10 @@ results() { # ROUND: a line with name, phase, reason and restarts for each pod
     ctl get pods -l "round=$1" -o json |
         jq -r '.items[] | [.metadata.name, .status.phase, (.status.containerStatuses[0] | .state.terminated.reason, .restartCount)] | join(" ")'
 }
-have_ended() { local all; all=$(results "$1") && [ -n "$all" ] && ! grep -vE ' (Succeeded|Failed) ' <<< "$all"; } # ROUND
-none_ran_twice() { ! sort "$RUNS/$1" | uniq -d | grep .; }                                                        # ROUND
-all_completed() { ! results "$1" | grep -v ' Succeeded Completed 0$'; }                                           # ROUND
+all_are() { local all; all=$(results "$1") && [ -n "$all" ] && ! grep -vE "$2" <<< "$all"; } # ROUND REGEX
+have_ended() { all_are "$1" ' (Succeeded|Failed) '; }                                       # ROUND
+none_ran_twice() { [ -s "$RUNS/$1" ] && prints_nothing uniq -d <(sort "$RUNS/$1"); }        # ROUND
+all_completed() { all_are "$1" ' Succeeded Completed 0$'; }                                 # ROUND
 await_first_run() { for _ in {1..6000}; do [ ! -s "$RUNS/$1" ] || return 0; wait_s 0.01; done; not_ok "$1: a pod runs"; } # ROUND
 
 # ---- bursts ------------------------------------------------------------------------------------------------------
@@ -55,7 +56,7 @@ for action in restart_troupe kill_actors kill_containerd; do
         [ $action = kill_containerd ] || check "and all succeed" all_completed "$round"
     done
 done
-has_no_shim() { ! on m1 pgrep -ax containerd-shim; }
+has_no_shim() { finds_nothing on m1 pgrep -ax containerd-shim; }
 check "finished pods keep no shim" until_true 30 has_no_shim
 
 # ---- the program has run, and its start has not returned ---------------------------------------------------------
@@ -113,7 +114,7 @@ processes=$(on m1 pgrep -fx 'sleep 700[12]') deleted=$(ctl get pod deleted-1 -o 
 protect; kill_containerd
 check "a container that containerd has not loaded is reported" until_true 60 has_event kept-1 ContainerNotListed
 ctl delete pod deleted-1 --grace-period=30 --wait=false > /dev/null
-check "it stops when its pod is deleted" until_true 60 eval '! on m1 pgrep -fx "sleep 7003"'
+check "it stops when its pod is deleted" until_true 60 finds_nothing on m1 pgrep -fx "sleep 7003"
 check "and has its grace period" grep -q TERM "$RUNS/deleted"
 check "one that ignores TERM is killed after it" ctl delete pod stubborn-1 --grace-period=2 --timeout=60s
 kill_actors m1; await 60 m1_ready; rm "$RUNS/probed"; : > "$RUNS/ending-ends"

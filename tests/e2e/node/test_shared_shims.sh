@@ -62,7 +62,7 @@ check "a pod floods its log" until_true 30 eval 'shares 7002 7008 && ctl logs fl
 check "and harms no other" is_unharmed
 ctl delete pod flood > /dev/null
 run hog 7009 '' '' 'resources: {limits: {memory: 20Mi}}'; await 30 is_ready hog
-check "a pod runs out of memory" eval 'shares 7002 7009 && ! ctl exec hog -- tail /dev/zero'
+check "a pod runs out of memory" eval 'shares 7002 7009 && fails_with "exit code 137" ctl exec hog -- tail /dev/zero'
 check "and harms no other" is_unharmed
 ctl delete pod hog > /dev/null
 # The first process of a pid namespace cannot exit before each other one is reaped.
@@ -70,7 +70,7 @@ run stuck 7010; stuck=$(process_of 7010)
 on m1 sh -c "nsenter -t $stuck -p sleep 7011 > /dev/null 2>&1 &"
 await 30 process_of 7011; holder=$(shim_of 7011); on m1 kill -STOP "$holder"
 check "a pod that cannot end is in the shim" shares 7002 7010
-ctl delete pod stuck --wait=false > /dev/null; await 30 eval '! process_of 7010'
+ctl delete pod stuck --wait=false > /dev/null; await 30 finds_nothing process_of 7010
 run fifth 7012
 check "its deletion hangs" on m1 test -e "/proc/$stuck"
 check "and harms no other" eval 'is_unharmed && shares 7002 7012 && restarts 7012 && ctl delete pod fifth --timeout=60s'
@@ -116,7 +116,7 @@ m1_stop; m1_up > /dev/null; await 60 m1_ready; wait_s 3
 check "nor after a restart of Troupe" job_is '^Running false .*running'
 on m1 fsfreeze -u "$frozen"
 check "its pod fails when that process has exited" until_true 30 job_is '^Failed false .*terminated'
-check "and nothing of it runs" eval '! process_of 7017'
+check "and nothing of it runs" finds_nothing process_of 7017
 
 # ---- containerd forgets running pods -----------------------------------------------------------------------------
 database=$WORK/m1/data/containerd/io.containerd.metadata.v1.bolt/meta.db
@@ -132,7 +132,7 @@ for number in 7020 7022; do
     former=$(process_of $((number + 1))); forget
     [ $number = 7020 ] || kill_actors
     check "a forgotten pod with the policy Never fails ($number)" until_true 60 has_failed "never$number"
-    check "when nothing of it runs" eval "! process_of $number"
+    check "when nothing of it runs" finds_nothing process_of "$number"
     check "another one starts again" until_true 60 has_new_process $((number + 1)) "$former"
     check "and runs once" test "$(process_of $((number + 1)) | wc -l)" = 1
 done

@@ -137,7 +137,7 @@ local_volume nowhere "$WORK/nowhere"; claim default nowhere nowhere; pod default
 # ---- a file system that cannot be repaired
 app default broken word local-sized; broken=$VOLUMES/$(volume_of default broken)
 ctl delete pod broken > /dev/null
-unmount_all() { on w1 sh -c "for p in /proc/[0-9]*; do nsenter -m -t \${p#/proc/} umount $broken/mount; done 2> /dev/null; ! losetup -j $broken/disk.img | grep ."; }
+unmount_all() { on w1 sh -c "for p in /proc/[0-9]*; do nsenter -m -t \${p#/proc/} umount $broken/mount; done 2> /dev/null"; prints_nothing on w1 losetup -j "$broken/disk.img"; }
 await 60 unmount_all
 on w1 dd if=/dev/zero of="$broken/disk.img" bs=4k count=1 conv=notrunc status=none; pod default broken w1
 check "status names it" until_true 90 status_has 'claim default/broken could not be repaired'

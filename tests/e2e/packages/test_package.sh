@@ -85,8 +85,8 @@ until_true 15 back > /dev/null && ok "it takes the containers over" || not_ok "i
 
 # ---- remove, purge ------------------------------------------------------------------------------------------------
 check "remove" on_machine "dpkg -r troupe"
-check_empty "no process, container or rule is left" on_machine "all=\$(ps -e -o comm= && iptables-save && cat /proc/self/mountinfo) &&
-    ! echo \"\$all\" | grep -E '^(troupe|nginx|pause|.*-shim)|^-A KUBE|/var/lib/troupe'"
+check "no process, container or rule is left" prints_no_line '^(troupe|nginx|pause|.*-shim)|^-A KUBE|/var/lib/troupe' \
+    on_machine "ps -e -o comm= && iptables-save && cat /proc/self/mountinfo"
 check "the data are left" inside test -d /var/lib/troupe/store -a -e /etc/troupe/apiserver.yaml -a -e /etc/troupe/topology.yaml
 check "install again" on_machine "$install /debs/next/*.deb && systemctl start troupe"
 until_true 30 answers > /dev/null && ok "the same service answers again" || not_ok "the same service answers again"
