@@ -1,9 +1,5 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/rng.h"
-#if defined(__aarch64__)
-#include <arm_acle.h>
-#include <sys/auxv.h>
-#endif
 
 uint32_t hash_fnv32a(const void *at, size_t len) {
     uint32_t h = 0x811c9dc5u;
@@ -72,53 +68,4 @@ uint64_t hash_object(const void *at, size_t len) {
             lanes[i] = fold(words[i][0] ^ odd[i] ^ secret, words[i][1] ^ lanes[i]) + odd[i];
     }
     return hash_words(lanes, sizeof lanes) ^ hash_words(p, len);
-}
-
-// CRC-32C, reflected polynomial 0x82f63b78. The processor's own instruction where there is one,
-// else eight bits a step from a table: both give the same number.
-static uint32_t crc_table[256];
-
-__attribute__((constructor)) static void crc_table_fill(void) {
-    for (uint32_t i = 0; i < 256; i++) {
-        uint32_t c = i;
-        for (int bit = 0; bit < 8; bit++) c = (c & 1) ? (c >> 1) ^ 0x82f63b78u : c >> 1;
-        crc_table[i] = c;
-    }
-}
-
-#if defined(__x86_64__)
-__attribute__((target("sse4.2"))) static uint32_t crc_fast(uint32_t c, const uint8_t *p,
-                                                           size_t len) {
-    uint64_t wide = c;
-    for (; len >= 8; p += 8, len -= 8) {
-        uint64_t word;
-        memcpy(&word, p, 8);
-        wide = __builtin_ia32_crc32di(wide, word);
-    }
-    c = (uint32_t)wide;
-    while (len--) c = __builtin_ia32_crc32qi(c, *p++);
-    return c;
-}
-#elif defined(__aarch64__)
-__attribute__((target("+crc"))) static uint32_t crc_fast(uint32_t c, const uint8_t *p, size_t len) {
-    for (; len >= 8; p += 8, len -= 8) {
-        uint64_t word;
-        memcpy(&word, p, 8);
-        c = __crc32cd(c, word);
-    }
-    while (len--) c = __crc32cb(c, *p++);
-    return c;
-}
-#endif
-
-uint32_t hash_crc32c(uint32_t crc, const void *at, size_t len) {
-    const uint8_t *p = at;
-    uint32_t c = ~crc;
-#if defined(__x86_64__)
-    if (__builtin_cpu_supports("sse4.2")) return ~crc_fast(c, p, len);
-#elif defined(__aarch64__)
-    if (getauxval(AT_HWCAP) & HWCAP_CRC32) return ~crc_fast(c, p, len);
-#endif
-    while (len--) c = crc_table[(c ^ *p++) & 0xff] ^ (c >> 8);
-    return ~c;
 }

@@ -11,6 +11,8 @@
 #include "support/leaks.h"
 #include <errno.h>
 #include <signal.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 Test(arena, refuses_past_its_limit_and_recovers_when_cleared)
 {
@@ -155,6 +157,29 @@ Test(bytes, a_blob_lives_until_its_last_reference)
     blob_unref(&c);
     cr_assert_lt(bytes_cmp(bytes_of_str("ab"), bytes_of_str("abc")), 0);
     ASSERT_NO_LEAKS();
+}
+
+static uint32_t crc32c_by_bits(uint32_t crc, const uint8_t *at, size_t len) {
+    crc = ~crc;
+    for (size_t i = 0; i < 8 * len; i++)
+        crc = (crc >> 1) ^ ((crc ^ (at[i / 8] >> i % 8)) & 1 ? 0x82f63b78u : 0);
+    return ~crc;
+}
+
+// The library has another loop for each range of lengths. None may read beyond the bytes.
+Test(hash, crc32c_follows_its_definition_at_both_ends_of_a_mapping)
+{
+    const size_t page = (size_t)sysconf(_SC_PAGESIZE);
+    uint8_t *pages = mmap(NULL, 3 * page, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+    uint8_t *bytes = pages + page;
+    cr_assert_eq(mprotect(bytes, page, PROT_READ | PROT_WRITE), 0);
+    for (size_t i = 0; i < page; i++) bytes[i] = (uint8_t)hash_fnv32a(&i, sizeof i);
+    for (uint32_t len = 0; len <= 4096; len += len < 600 ? 1 : 23) {
+        const uint8_t *last = bytes + page - len;
+        cr_assert_eq(hash_crc32c(len, bytes, len), crc32c_by_bits(len, bytes, len), "%u", len);
+        cr_assert_eq(hash_crc32c(len, last, len), crc32c_by_bits(len, last, len), "%u", len);
+    }
+    munmap(pages, 3 * page);
 }
 
 Test(hash, agrees_with_published_values)
