@@ -1,9 +1,9 @@
 #include "cli/dev/dev_program.h"
 #include "runtime/base/fs.h"
+#include "runtime/linux/proc.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
-#include <glob.h>
 #include <poll.h>
 #include <signal.h>
 #include <sys/pidfd.h>
@@ -98,9 +98,9 @@ void dev_program_kill_group(dev_program_t *program) {
 }
 
 // The pidfd is opened first, so that the signal cannot reach a later process with that number.
-static bool kill_if_marked(const char *path, const char *entry) {
-    CLEANUP(close_fdp)
-    int process = pidfd_open((pid_t)strtol(path + strlen("/proc/"), NULL, 10), 0);
+static bool kill_if_marked(pid_t pid, const char *entry) {
+    CLEANUP(close_fdp) int process = pidfd_open(pid, 0);
+    CLEANUP(free_charp) char *path = str_printf("/proc/%d/environ", pid);
     CLEANUP(text_done) text_t all = TEXT_HEAP;
     return process >= 0 && !fs_read(path, ENVIRONMENT_MAX_BYTES, &all, NULL) && all.len &&
            memmem(all.at, all.len, entry, strlen(entry) + 1) &&
@@ -112,11 +112,8 @@ void dev_program_kill_marked(const char *mark) {
     CLEANUP(free_charp) char *entry = str_printf(MARK_VARIABLE "=%s", mark);
     bool has_killed = true;
     for (int round = 0; has_killed && round < KILL_ROUNDS_MAX; round++) {
-        glob_t found = {0};
-        (void)glob("/proc/[0-9]*/environ", GLOB_NOSORT, NULL, &found);
+        CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
         has_killed = false;
-        for (size_t i = 0; i < found.gl_pathc; i++)
-            has_killed |= kill_if_marked(found.gl_pathv[i], entry);
-        globfree(&found);
+        for (pid_t pid; (pid = proc_walk_next(&walk));) has_killed |= kill_if_marked(pid, entry);
     }
 }

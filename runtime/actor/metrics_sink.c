@@ -1,8 +1,8 @@
 // metrics_sink - turns counters, histograms and the figures of the process into samples.
 #include "runtime/actor/metrics.h"
 #include "runtime/base/clock.h"
-#include "runtime/base/fs.h"
 #include "runtime/base/version.h"
+#include "runtime/linux/proc.h"
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -67,13 +67,6 @@ void metrics_add_histogram(metrics_sink_t *sink, const char *name, const char *l
 }
 
 // ---- the process --------------------------------------------------------------------------------
-// Returns a field of /proc/self/stat by its number in proc(5). The second one may have spaces.
-static int64_t stat_field(const char *stat, int number) {
-    const char *at = strrchr(stat, ')');
-    for (int i = 2; at && i < number; i++) at = strchr(at + 1, ' ');
-    return at ? strtoll(at, NULL, 10) : 0;
-}
-
 static void add_descriptors(metrics_sink_t *sink) {
     struct stat folder;
     struct rlimit limit;
@@ -85,22 +78,20 @@ static void add_descriptors(metrics_sink_t *sink) {
 }
 
 void metrics_add_process(metrics_sink_t *sink) {
-    enum { USER_TICKS = 14, SYSTEM_TICKS, START_TICKS = 22, VIRTUAL_BYTES, RESIDENT_PAGES };
     metrics_add_gauge(sink, "kubernetes_build_info",
                       "major=\"1\",minor=\"" KUBERNETES_MINOR "\",git_version=\"" KUBERNETES_VERSION
                       "+troupe-" TROUPE_VERSION "\",platform=\"linux/" TROUPE_ARCH "\"",
                       1);
-    char stat[1024];
-    if (!fs_read_start("/proc/self/stat", stat, sizeof stat)) return;
+    proc_stat_t stat;
+    if (!proc_stat_read_own(&stat)) return;
     int64_t tick_us = 1000000 / sysconf(_SC_CLK_TCK);
     // Whole seconds of the boot time, so that the value does not jitter between two scrapes.
     int64_t boot_s = (clock_wall_ms() - clock_boottime_ms()) / 1000;
-    metrics_add_counter(sink, "process_cpu_seconds_total", NULL,
-                        (stat_field(stat, USER_TICKS) + stat_field(stat, SYSTEM_TICKS)) * tick_us);
+    metrics_add_counter(sink, "process_cpu_seconds_total", NULL, stat.cpu_ticks * tick_us);
     metrics_add_gauge(sink, "process_start_time_seconds", NULL,
-                      boot_s + stat_field(stat, START_TICKS) * tick_us / 1000000);
-    metrics_add_gauge(sink, "process_virtual_memory_bytes", NULL, stat_field(stat, VIRTUAL_BYTES));
+                      boot_s + stat.start_ticks * tick_us / 1000000);
+    metrics_add_gauge(sink, "process_virtual_memory_bytes", NULL, stat.virtual_bytes);
     metrics_add_gauge(sink, "process_resident_memory_bytes", NULL,
-                      stat_field(stat, RESIDENT_PAGES) * sysconf(_SC_PAGESIZE));
+                      stat.resident_pages * sysconf(_SC_PAGESIZE));
     add_descriptors(sink);
 }

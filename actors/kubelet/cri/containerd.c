@@ -20,9 +20,9 @@
 #include "runtime/linux/mountinfo.h"
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/own_process.h"
+#include "runtime/linux/proc.h"
 #include "runtime/linux/spawn.h"
 #include <arpa/inet.h>
-#include <dirent.h>
 #include <errno.h>
 #include <net/if.h>
 #include <signal.h>
@@ -283,17 +283,9 @@ err_t cni_write(const kubelet_args_t *a, const char *pod_range, why_t *why) {
 // ---- the process ------------------------------------------------------------------------------
 // The pidfile holds "pid starttime fingerprint": a pid alone may belong to another process by now.
 static unsigned long long start_time_of(pid_t pid) {
-    char path[64], line[LINE_MAX_BYTES];
-    snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-    fs_read_start(path, line, sizeof line);
-    const char *after_name = strrchr(line, ')'); // the name may hold anything
-    unsigned long long started = 0;
-    char state = 0;
-    if (after_name)
-        sscanf(after_name + 1,
-               " %c %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %llu",
-               &state, &started);
-    return state == 'Z' ? 0 : started;
+    proc_stat_t stat;
+    if (!proc_stat_read(pid, &stat) || stat.state == 'Z') return 0;
+    return (unsigned long long)stat.start_ticks;
 }
 
 static char *pidfile_of(const kubelet_args_t *a) {
@@ -420,16 +412,14 @@ static void release_lost_networks(const kubelet_args_t *a) {
 static void kill_unrecorded(const char *config) {
     CLEANUP(text_done) text_t tail = TEXT_HEAP;
     text_addf(&tail, "containerd%c--config%c%s%c", 0, 0, config, 0);
-    DIR *proc = opendir("/proc");
-    for (const struct dirent *e; proc && (e = readdir(proc));) {
-        pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
-        CLEANUP(close_fdp) int process = pid > 0 ? own_process_open(pid, NULL) : -1;
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
+        CLEANUP(close_fdp) int process = own_process_open(pid, NULL);
         CLEANUP(text_done) text_t line = TEXT_HEAP;
         if (process >= 0 && !own_process_arguments(process, &line) && line.len >= tail.len &&
             !memcmp(line.at + line.len - tail.len, tail.at, tail.len))
             (void)pidfd_send_signal(process, SIGKILL, NULL, 0);
     }
-    if (proc) closedir(proc);
 }
 
 // Each version of the single file has a containerd of its own.

@@ -5,7 +5,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
 #include "runtime/linux/own_process.h"
-#include <dirent.h>
+#include "runtime/linux/proc.h"
 #include <signal.h>
 #include <sys/pidfd.h>
 
@@ -45,15 +45,12 @@ static int open_shim(pid_t pid, const char *socket, shim_t *ret_shim) {
 }
 
 void shims_find(const char *socket, shim_list_t *out) {
-    DIR *proc = opendir("/proc");
-    if (!proc) return;
-    for (const struct dirent *e; (e = readdir(proc));) {
-        pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
         shim_t shim;
-        CLEANUP(close_fdp) int process = pid > 0 ? open_shim(pid, socket, &shim) : -1;
+        CLEANUP(close_fdp) int process = open_shim(pid, socket, &shim);
         if (process >= 0) vec_push(out, shim);
     }
-    closedir(proc);
 }
 
 // The path is PREFIX/kubepods/…/podUID/ID. A container may add levels below its own.
@@ -73,26 +70,22 @@ static bool is_shim(const shim_list_t *shims, pid_t pid) {
 }
 
 bool shims_find_children(const shim_list_t *shims, shim_children_t *out) {
-    DIR *proc = shims->len ? opendir("/proc") : NULL;
-    if (!proc) return false;
-    for (const struct dirent *e; (e = readdir(proc));) {
-        const pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
+    if (!shims->len) return false;
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+    if (!walk.folder) return false;
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
         char path[64], text[4096];
         const char *id;
-        snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-        // The line is "PID (NAME) STATE PARENT …", and the name may have any character.
-        const char *name_end =
-            pid > 0 && fs_read_start(path, text, sizeof text) ? strrchr(text, ')') : NULL;
-        if (!name_end || strlen(name_end) < strlen(") S 1")) continue;
-        shim_child_t child = {.shim = (pid_t)strtol(name_end + strlen(") S "), NULL, 10)};
+        proc_stat_t stat;
+        if (!proc_stat_read(pid, &stat) || !is_shim(shims, stat.parent)) continue;
+        shim_child_t child = {.shim = stat.parent};
         snprintf(path, sizeof path, "/proc/%d/cgroup", (int)pid);
-        if (!is_shim(shims, child.shim) || !fs_read_start(path, text, sizeof text)) continue;
+        if (!fs_read_start(path, text, sizeof text)) continue;
         const size_t len = shim_container_id(text, &id);
         if (!len) continue;
         memcpy(child.id, id, len);
         vec_push(out, child);
     }
-    closedir(proc);
     return true;
 }
 

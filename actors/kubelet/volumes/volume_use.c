@@ -4,6 +4,7 @@
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
 #include "runtime/linux/mountinfo.h"
+#include "runtime/linux/proc.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -13,8 +14,6 @@
 #include <sys/syscall.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
-
-enum { DECIMAL = 10 };
 
 // ---- loop devices -------------------------------------------------------------------------------
 static char *first_line(arena_t *arena, const char *device, const char *file) {
@@ -146,17 +145,14 @@ static err_t search_mounts(pid_t pid, volume_mount_test_t *test, const void *con
 
 // A process that cannot be examined counts as a user, unless /proc hides it from this account.
 static pid_t find_user(volume_mount_test_t *test, const void *context) {
-    DIR *processes = opendir("/proc");
-    if (!processes) return getpid();
-    pid_t user = 0;
-    for (const struct dirent *entry; !user && (entry = readdir(processes));) {
-        const pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+    if (!walk.folder) return getpid();
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
         bool is_user = false;
-        const err_t err = pid ? search_mounts(pid, test, context, &is_user, NULL) : ERR_OK;
-        if (is_user || (err && err != ERR_PERMISSION)) user = pid;
+        const err_t err = search_mounts(pid, test, context, &is_user, NULL);
+        if (is_user || (err && err != ERR_PERMISSION)) return pid;
     }
-    closedir(processes);
-    return user;
+    return 0;
 }
 
 typedef struct {
@@ -258,13 +254,9 @@ err_t volume_kill_pods(dev_t device, why_t *why) {
     err_t err = ERR_OK;
     for (size_t before = SIZE_MAX; !err && before != imap_len(&k.killed);) {
         before = imap_len(&k.killed);
-        DIR *processes = opendir("/proc");
-        if (!processes) return why_errno(why, errno, "read /proc");
-        for (const struct dirent *entry; !err && (entry = readdir(processes));) {
-            const pid_t pid = (pid_t)strtol(entry->d_name, NULL, DECIMAL);
-            if (pid) err = kill_if_user(&k, pid, why);
-        }
-        closedir(processes);
+        CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+        if (!walk.folder) return why_errno(why, errno, "read /proc");
+        for (pid_t pid; !err && (pid = proc_walk_next(&walk));) err = kill_if_user(&k, pid, why);
     }
     return err;
 }

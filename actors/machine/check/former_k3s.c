@@ -3,6 +3,7 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/pki.h"
 #include "runtime/format/shell_word.h"
+#include "runtime/linux/proc.h"
 #include "runtime/linux/program.h"
 #include <glob.h>
 #include <libgen.h>
@@ -127,32 +128,28 @@ const char *former_k3s_own_stop_line(arena_t *arena, const char *k3s_data,
                         **ret_reason ? "sudo reboot" : kill_command(arena, k3s_data));
 }
 
-// A pod of Troupe may name the socket, too.
-static const char *find_shim(arena_t *arena) {
-    glob_t found = {0};
-    const char *path = NULL;
-    (void)glob("/proc/[0-9]*/cgroup", GLOB_NOSORT, NULL, &found);
-    for (size_t i = 0; i < found.gl_pathc && !path; i++) {
-        const char *cgroups = found.gl_pathv[i];
-        const char *words =
-            arena_printf(arena, "%.*scmdline", (int)(strlen(cgroups) - strlen("cgroup")), cgroups);
-        if (find_file(arena, words, K3S_SOCKET) && find_file(arena, words, "containerd-shim") &&
-            !find_file(arena, cgroups, "kubepods"))
-            path = words;
+// Returns a shim of k3s or, if `is_any_pod_old`, a process of a pod; else 0. A pod of Troupe may
+// name the socket, too.
+static pid_t find_old_process(arena_t *arena, bool is_any_pod_old) {
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
+        const char *words = arena_printf(arena, "/proc/%d/cmdline", pid);
+        if (find_file(arena, arena_printf(arena, "/proc/%d/cgroup", pid), "kubepods")) {
+            if (is_any_pod_old) return pid;
+        } else if (find_file(arena, words, K3S_SOCKET) &&
+                   find_file(arena, words, "containerd-shim")) {
+            return pid;
+        }
     }
-    globfree(&found);
-    return path;
+    return 0;
 }
 
 const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
     const char *link = find_file(arena, SYSTEMD_LINKS, "");
     if (!link) link = find_file(arena, OPENRC_LINKS, "");
     if (link) return arena_printf(arena, "k3s is enabled at boot (%s)", link);
-    const char *file = has_no_pods ? find_file(arena, "/proc/[0-9]*/cgroup", "kubepods") : NULL;
-    if (!file) file = find_shim(arena);
-    return file ? arena_printf(arena, "old pods still run (process %ld)",
-                               strtol(file + strlen("/proc/"), NULL, 10))
-                : NULL;
+    const pid_t pid = find_old_process(arena, has_no_pods);
+    return pid ? arena_printf(arena, "old pods still run (process %d)", pid) : NULL;
 }
 
 // It compares inodes, since a link or a bind mount may lead into the folder. `path` may be missing.

@@ -5,6 +5,7 @@
 #include "runtime/base/map.h"
 #include "runtime/base/wait.h"
 #include "runtime/io/tree_remove.h"
+#include "runtime/linux/proc.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -35,16 +36,15 @@ err_t versions_link(const char *target, const char *path, why_t *why) {
 // Adds the versions from which a process runs whose program has `part` in its path.
 static bool find_used(arena_t *arena, const char *base, const char *part, map_t *used) {
     const char *prefix = arena_printf(arena, "%s/", base);
-    DIR *proc = opendir("/proc");
-    if (!proc) return false;
-    for (const struct dirent *e; (e = readdir(proc));) {
-        const char *program = read_link(arena, arena_printf(arena, "/proc/%s/exe", e->d_name));
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+    if (!walk.folder) return false;
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
+        const char *program = read_link(arena, arena_printf(arena, "/proc/%d/exe", pid));
         if (!has_prefix(program, prefix)) continue;
         program += strlen(prefix);
         if (strstr(program, part))
             map_put(used, arena_strndup(arena, program, strcspn(program, "/")), used);
     }
-    closedir(proc);
     return true;
 }
 

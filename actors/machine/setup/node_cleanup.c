@@ -21,6 +21,7 @@
 #include "runtime/linux/netlink.h"
 #include "runtime/linux/nftables.h"
 #include "runtime/linux/own_process.h"
+#include "runtime/linux/proc.h"
 #include "runtime/linux/program.h"
 #include <dirent.h>
 #include <errno.h>
@@ -57,18 +58,16 @@ static bool is_ours(const text_t *cmdline, const node_cleanup_t *r) {
 }
 
 static size_t kill_runtime(const node_cleanup_t *r) {
-    DIR *proc = opendir("/proc");
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
     size_t killed = 0;
-    for (struct dirent *e; proc && (e = readdir(proc));) {
-        pid_t pid = (pid_t)strtol(e->d_name, NULL, 10);
-        CLEANUP(close_fdp) int process = pid > 0 ? own_process_open(pid, NULL) : -1;
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
+        CLEANUP(close_fdp) int process = own_process_open(pid, NULL);
         text_t cmdline = TEXT_HEAP;
         if (process >= 0 && !own_process_arguments(process, &cmdline) && cmdline.len &&
             is_ours(&cmdline, r))
             killed += pidfd_send_signal(process, SIGKILL, NULL, 0) == 0;
         text_done(&cmdline);
     }
-    if (proc) closedir(proc);
     return killed;
 }
 

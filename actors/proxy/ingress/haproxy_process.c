@@ -2,9 +2,9 @@
 #include "runtime/base/fs.h"
 #include "runtime/crypto/server_pair.h"
 #include "runtime/format/ip.h"
-#include "runtime/format/number.h"
 #include "runtime/io/tree_remove.h"
 #include "runtime/linux/own_process.h"
+#include "runtime/linux/proc.h"
 #include <dirent.h>
 #include <errno.h>
 #include <grp.h>
@@ -15,22 +15,16 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { STAT_MAX_BYTES = 1024, FOLDER_MAX_BYTES = 72, CONFIG_MAX_BYTES = 256 << 20 };
+enum { FOLDER_MAX_BYTES = 72, CONFIG_MAX_BYTES = 256 << 20 };
 enum { SOCKET_LINE_MAX_BYTES = 256 };
 
 // ---- processes ----------------------------------------------------------------------------------
 
 // Returns the start time of a HAProxy process; 0 for any other.
 static unsigned long long start_of(pid_t pid) {
-    char path[64], stat[STAT_MAX_BYTES];
-    unsigned long long started = 0;
-    snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
-    fs_read_start(path, stat, sizeof stat);
-    sscanf(stat,
-           "%*d (haproxy) %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s %*s "
-           "%*s %llu",
-           &started);
-    return started;
+    proc_stat_t stat;
+    if (!proc_stat_read(pid, &stat) || !streq(stat.name, "haproxy")) return 0;
+    return (unsigned long long)stat.start_ticks;
 }
 
 // A pod can give a process the same name and arguments.
@@ -47,16 +41,13 @@ static bool reads_config(pid_t pid, const char *folder) {
 
 haproxy_processes_t haproxy_process_find(const char *folder) {
     haproxy_processes_t found = {0};
-    DIR *proc = opendir("/proc");
-    for (struct dirent *entry; proc && (entry = readdir(proc));) {
-        int64_t pid;
-        if (!number_parse(entry->d_name, 1, INT32_MAX, &pid)) continue;
-        haproxy_process_t one = {(pid_t)pid, start_of((pid_t)pid)};
+    CLEANUP(proc_walk_done) proc_walk_t walk = proc_walk_begin();
+    for (pid_t pid; (pid = proc_walk_next(&walk));) {
+        haproxy_process_t one = {pid, start_of(pid)};
         if (!one.started || !reads_config(one.pid, folder)) continue;
         size_t place = vec_place(&found, other, other->started <= one.started);
         vec_insert(&found, place, one);
     }
-    if (proc) closedir(proc);
     return found;
 }
 

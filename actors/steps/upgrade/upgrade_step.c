@@ -15,6 +15,7 @@
 #include "actors/steps/upgrade/version_file.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/version.h"
+#include "runtime/linux/proc.h"
 #include "runtime/linux/program.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -33,12 +34,9 @@ typedef struct {
 
 // A reboot often gives the process the same id again, so its start time follows.
 static const char *parent_identity(arena_t *arena) {
-    enum { FIELDS_TO_START_TIME = 20 }; // after the name, which may have spaces
-    char stat[1024];
-    (void)fs_read_start(arena_printf(arena, "/proc/%d/stat", (int)getppid()), stat, sizeof stat);
-    const char *at = strrchr(stat, ')');
-    for (int i = 0; at && i < FIELDS_TO_START_TIME; i++) at = strchr(at + 1, ' ');
-    return arena_printf(arena, "%d.%lld", (int)getppid(), at ? strtoll(at, NULL, 10) : 0);
+    proc_stat_t stat;
+    (void)proc_stat_read(getppid(), &stat);
+    return arena_printf(arena, "%d.%lld", (int)getppid(), (long long)stat.start_ticks);
 }
 
 static err_t step_state(machine_step_t *s, why_t *why) {
