@@ -2,6 +2,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/vec.h"
+#include "runtime/format/hex.h"
 #include "runtime/format/ip.h"
 #include <dirent.h>
 #include <gnutls/crypto.h>
@@ -15,9 +16,7 @@ static const char *chain_name(arena_t *arena, const char *id) {
     const char *seed = arena_printf(arena, NETWORK "%s", id);
     uint8_t hash[SHA512_BYTES];
     if (gnutls_hash_fast(GNUTLS_DIG_SHA512, seed, strlen(seed), hash)) return NULL;
-    text_t hex = {.arena = arena};
-    for (size_t i = 0; hex.len < CHAIN_HASH_LEN; i++) text_addf(&hex, "%02x", hash[i]);
-    return arena_printf(arena, "CNI-DN-%.*s", CHAIN_HASH_LEN, hex.at);
+    return arena_printf(arena, "CNI-DN-%.*s", CHAIN_HASH_LEN, hex_encode(arena, hash, sizeof hash));
 }
 
 static const node_t *first_of(const node_t *list) {

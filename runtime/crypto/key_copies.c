@@ -2,6 +2,7 @@
 #include "runtime/api/message/msg.h"
 #include "runtime/base/text.h"
 #include "runtime/crypto/sealed.h"
+#include "runtime/format/hex.h"
 #include <gnutls/crypto.h>
 #include <gnutls/x509.h>
 
@@ -17,10 +18,8 @@ const key_copies_t key_copies_names = {
 
 const char *keyring_id_of(arena_t *arena, const char *secret) {
     uint8_t hash[SHA256_BYTES] = {0};
-    text_t id = {.arena = arena};
     (void)gnutls_hash_fast(GNUTLS_DIG_SHA256, secret, strlen(secret), hash);
-    for (size_t i = 0; i < ID_BYTES; i++) text_addf(&id, "%02x", hash[i]);
-    return text_str(&id);
+    return hex_encode(arena, hash, ID_BYTES);
 }
 
 // Only the first key of Secrets counts: the stored Secrets are encrypted with it.

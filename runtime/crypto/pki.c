@@ -5,6 +5,7 @@
 #include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/keyring_files.h"
 #include "runtime/crypto/pki_inner.h"
+#include "runtime/format/hex.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/rfc3339.h"
 #include <errno.h>
@@ -218,8 +219,8 @@ err_t pki_key_hash(const void *pem, size_t len, char ret_hash[static PKI_HASH_MA
     int code = gnutls_x509_crt_get_key_id(certs.at[0], GNUTLS_KEYID_USE_SHA256, hash, &hash_len);
     if (code < 0) return why_set(why, ERR_MALFORMED, "a certificate: %s", gnutls_strerror(code));
     int at = snprintf(ret_hash, PKI_HASH_MAX, "sha256:");
-    for (size_t i = 0; i < hash_len; i++)
-        at += snprintf(ret_hash + at, PKI_HASH_MAX - (size_t)at, "%02x", hash[i]);
+    static_assert(sizeof "sha256:" + 2 * sizeof hash <= PKI_HASH_MAX);
+    hex_print(hash, hash_len, HEX_LOWER, ret_hash + at);
     return ERR_OK;
 }
 

@@ -1,6 +1,7 @@
 #include "runtime/crypto/server_pair.h"
 #include "runtime/crypto/foreign_keys.h"
 #include "runtime/crypto/pki_inner.h"
+#include "runtime/format/hex.h"
 #include <ctype.h>
 #include <gnutls/crypto.h>
 
@@ -22,8 +23,7 @@ void server_pair_id(const Core__Secret *secret, char ret_id[static SERVER_PAIR_I
               or_empty(secret->metadata->name));
     if (chain.size) text_addn(&input, chain.data, chain.size);
     gnutls_hash_fast(GNUTLS_DIG_SHA256, input.at, input.len, hash);
-    for (size_t i = 0; i < SERVER_PAIR_ID_BYTES / 2; i++)
-        snprintf(ret_id + 2 * i, 3, "%02x", hash[i]);
+    hex_print(hash, SERVER_PAIR_ID_BYTES / 2, HEX_LOWER, ret_id);
 }
 
 static err_t check_pair(gnutls_x509_crt_t cert, gnutls_x509_privkey_t key, why_t *why) {

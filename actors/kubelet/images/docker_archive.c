@@ -1,5 +1,6 @@
 #include "actors/kubelet/images/docker_archive.h"
 #include "runtime/api/tree/node.h"
+#include "runtime/format/hex.h"
 #include <gnutls/crypto.h>
 #include <unistd.h>
 
@@ -38,9 +39,7 @@ static const char *text_of(const node_t *n) { return n->type == NODE_STRING ? n-
 
 // ---- digests ------------------------------------------------------------------------------------
 static const char *hex_of(docker_archive_t *a, const uint8_t hash[static SHA256_BYTES]) {
-    text_t hex = {.arena = &a->arena};
-    for (size_t i = 0; i < SHA256_BYTES; i++) text_addf(&hex, "%02x", hash[i]);
-    return hex.at;
+    return hex_encode(&a->arena, hash, SHA256_BYTES);
 }
 
 // A wrong digest is noticed by containerd, so errors need no handling here.

@@ -1,5 +1,6 @@
 #include "actors/kubelet/images/image_access.h"
 #include "runtime/base/hash.h"
+#include "runtime/format/hex.h"
 #include <gnutls/crypto.h>
 
 #define ALL  "*"
@@ -29,9 +30,7 @@ const char *image_access_hash(arena_t *arena, const Cri__AuthConfig *credential)
     uint8_t hash[SHA256_BYTES];
     int code = gnutls_hash_fast(GNUTLS_DIG_SHA256, both, strlen(both), hash);
     assert(code == 0);
-    text_t hex = {.arena = arena};
-    for (size_t i = 0; i < sizeof hash; i++) text_addf(&hex, "%02x", hash[i]);
-    return text_str(&hex);
+    return hex_encode(arena, hash, sizeof hash);
 }
 
 static void add_repositories(const Cri__Image *image, map_t *out) {

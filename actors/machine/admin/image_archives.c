@@ -1,5 +1,6 @@
 #include "actors/machine/admin/image_archives.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/hex.h"
 #include "runtime/linux/program.h"
 #include <dirent.h>
 #include <errno.h>
@@ -35,9 +36,9 @@ static bool is_damaged(int folder, const char *name) {
     for (ssize_t len; (len = read(fd, chunk, sizeof chunk)) > 0;)
         (void)gnutls_hash(state, chunk, (size_t)len);
     gnutls_hash_deinit(state, hash);
-    CLEANUP(text_done) text_t digest = TEXT_HEAP;
-    for (size_t i = 0; i < sizeof hash; i++) text_addf(&digest, "%02x", hash[i]);
-    return !streq(text_str(&digest), name);
+    char digest[2 * sizeof hash + 1];
+    hex_print(hash, sizeof hash, HEX_LOWER, digest);
+    return !streq(digest, name);
 }
 
 static err_t delete_damaged(arena_t *arena, const char *path, const char *socket, why_t *why) {

@@ -3,6 +3,7 @@
 #include "actors/machine/backup/backup_set_up.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/fs.h"
+#include "runtime/format/hex.h"
 #include "runtime/io/typed_file.h"
 #include <gnutls/crypto.h>
 
@@ -186,11 +187,9 @@ err_t location_cluster(const location_t *l, restic_t *ret, why_t *why) {
 static const char *derive_password(const location_t *l, const char *name) {
     enum { SHA256_BYTES = 32 };
     uint8_t mac[SHA256_BYTES];
-    text_t hex = {.arena = l->arena};
     int code = gnutls_hmac_fast(GNUTLS_MAC_SHA256, l->password, strlen(l->password), name,
                                 strlen(name), mac);
-    for (size_t i = 0; !code && i < sizeof mac; i++) text_addf(&hex, "%02x", mac[i]);
-    return text_str(&hex); // restic refuses an empty one
+    return code ? "" : hex_encode(l->arena, mac, sizeof mac); // restic refuses an empty one
 }
 
 err_t location_repository(const location_t *l, const char *name, restic_t *ret, why_t *why) {

@@ -5,6 +5,7 @@
 #include "runtime/base/hash.h"
 #include "runtime/base/map.h"
 #include "runtime/base/str_list.h"
+#include "runtime/format/hex.h"
 #include <ctype.h>
 
 enum {
@@ -39,7 +40,7 @@ static void add_key(text_t *line, const char *scheme, const char *host, const ch
     bool is_wildcard = has_prefix(host, "*.");
     if (scheme) text_addf(line, "%s@", scheme);
     text_addf(line, "%s%c", host + (is_wildcard ? 2 : 0), is_wildcard ? '!' : '|');
-    for (const char *c = path; *c; c++) text_addf(line, "%02X", (unsigned char)*c);
+    hex_add(line, path, strlen(path), HEX_UPPER);
 }
 
 static const char *route_line(arena_t *arena, const ingress_route_t *route, bool has_fences) {

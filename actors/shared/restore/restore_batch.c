@@ -6,6 +6,7 @@
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
+#include "runtime/format/hex.h"
 
 enum { PLAN_MAX_BYTES = OBJECT_MAX_BYTES / 4 * 3 }; // the status has steps and notes, too
 
@@ -326,7 +327,7 @@ const char *restore_batch_hash(const restore_batch_t *b) {
     const bytes_t packed = msg_pack(arena, &b->plan->base);
     text_t all = {.arena = arena};
     text_addf(&all, "%lld ", b->part ? (long long)b->part->made_ms : 0);
-    for (size_t i = 0; i < packed.len; i++) text_addf(&all, "%02x", packed.at[i]);
+    hex_add(&all, packed.at, packed.len, HEX_LOWER);
     return csi_hash(arena, all.at);
 }
 

@@ -1,6 +1,7 @@
 #include "actors/steps/upgrade/version_file.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/text.h"
+#include "runtime/format/hex.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <gnutls/crypto.h>
@@ -26,9 +27,7 @@ void version_file_close(version_file_t *file) {
 
 const char *version_file_sum(arena_t *arena, bytes_t content) {
     uint8_t sum[32];
-    text_t hex = {.arena = arena};
     int code = gnutls_hash_fast(GNUTLS_DIG_SHA256, content.at, content.len, sum);
     assert(code == 0);
-    for (size_t i = 0; i < sizeof sum; i++) text_addf(&hex, "%02x", sum[i]);
-    return text_str(&hex);
+    return hex_encode(arena, sum, sizeof sum);
 }

@@ -9,6 +9,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/hex.h"
 #include "runtime/io/typed_file.h"
 #include <errno.h>
 #include <sys/random.h>
@@ -110,7 +111,7 @@ static err_t make_password(const shared_value_t *v, const char **ret_password, w
     if (err == ERR_NOT_FOUND || (!err && !text.len)) {
         if (getrandom(random, sizeof random, 0) != sizeof random)
             return why_errno(why, errno, "random numbers");
-        for (size_t i = 0; i < sizeof random; i++) text_addf(&text, "%02x", random[i]);
+        hex_add(&text, random, sizeof random, HEX_LOWER);
         err = fs_replace(path, text.at, text.len, 0600, why);
     }
     *ret_password = text_str(&text);

@@ -2,6 +2,7 @@
 #include "runtime/api/tree/node_map.h"
 #include "runtime/base/utf8.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/hex.h"
 #include "runtime/format/percent.h"
 #include <ctype.h>
 #include <math.h>
@@ -236,8 +237,7 @@ static void add_verb(const arguments_t *a, const format_t *f, char verb, const n
         add_quoted(value, &plain);
         add_padded(f, text_str(&plain), out);
     } else if (is_string && (verb == 'x' || verb == 'X')) {
-        for (size_t i = 0; i < value->text_len; i++)
-            text_addf(&plain, verb == 'x' ? "%02x" : "%02X", (uint8_t)value->text[i]);
+        hex_add(&plain, value->text, value->text_len, verb == 'x' ? HEX_LOWER : HEX_UPPER);
         add_padded(f, text_str(&plain), out);
     } else if (is_of(value, NODE_BOOL) && verb == 't') {
         add_padded(f, value->is_true ? "true" : "false", out);

@@ -3,6 +3,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/api/values/pattern.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/hex.h"
 #include <ctype.h>
 #include <math.h>
 
@@ -255,8 +256,7 @@ static bool add_integer(text_t *out, char verb, const cel_value_t *v) {
 static bool add_number(text_t *out, char verb, int precision, const cel_value_t *v) {
     const bool is_text = v->type == CEL_STRING || v->type == CEL_BYTES;
     if (is_text && (verb == 'x' || verb == 'X')) {
-        for (size_t i = 0; i < v->len; i++)
-            text_addf(out, verb == 'x' ? "%02x" : "%02X", (unsigned char)v->text[i]);
+        hex_add(out, v->text, v->len, verb == 'x' ? HEX_LOWER : HEX_UPPER);
         return true;
     }
     if (verb != 'f' && verb != 'e') return add_integer(out, verb, v);

@@ -3,6 +3,7 @@
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/api/selector.h"
+#include "runtime/format/hex.h"
 #include <gnutls/crypto.h>
 
 #define CLASS_ANNOTATION "volume.beta.kubernetes.io/storage-class" // older than the field
@@ -360,9 +361,7 @@ const char *csi_hash(arena_t *arena, const char *text) {
     int code = gnutls_hash_fast(GNUTLS_DIG_SHA256, text, strlen(text), digest);
     assert(code == 0);
     (void)code;
-    char *hex = arena_alloc(arena, 2 * sizeof digest + 1);
-    for (size_t i = 0; i < sizeof digest; i++) snprintf(hex + 2 * i, 3, "%02x", digest[i]);
-    return hex;
+    return hex_encode(arena, digest, sizeof digest);
 }
 
 const char *csi_attachment_name(arena_t *arena, const char *driver, const char *handle,

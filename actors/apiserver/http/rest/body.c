@@ -2,6 +2,7 @@
 #include "actors/apiserver/http/rest/yaml_words.h"
 #include "k8s/runtime.pb-c.h"
 #include "runtime/api/codec/json_read.h"
+#include "runtime/format/hex.h"
 
 // ---- refusals -----------------------------------------------------------------------------------
 // How a refusal quotes the body: 30 bytes of it, as hexadecimal numbers where it is no object.
@@ -13,7 +14,7 @@ static const char *quoted_body(arena_t *arena, bytes_t body) {
     if (body.at[0] == '{')
         text_addn(&out, body.at, len);
     else
-        for (size_t i = 0; i < len; i++) text_addf(&out, "%02x", body.at[i]);
+        hex_add(&out, body.at, len, HEX_LOWER);
     if (len < body.len) text_add(&out, " ...");
     return text_str(&out);
 }
