@@ -169,7 +169,7 @@ static url_route_t plan_route(const chaos_t *self, run_address_t *address) {
                     pods = informer_all(self->workloads.pods), ingresses = informer_all(self->ingresses);
     const client_route_view_t view = {.master = actor_name(self->me),
                                       .host = address->monitor.host,
-                                      .path = address->monitor.address.url.path,
+                                      .path = address->monitor.address.url.target,
                                       .services = records_objects(arena, services),
                                       .services_len = services.len,
                                       .nodes = records_objects(arena, nodes),

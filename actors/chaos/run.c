@@ -27,7 +27,7 @@ static void read_address(arena_t *arena, const Experiments__ExperimentCheck *che
     m->needs_success = experiment_has_demands(check);
     m->host = !is_empty(check->host) ? check->host
               : m->address.is_bare   ? "troupe"
-                                     : m->address.authority;
+                                     : m->address.url.authority;
 }
 
 run_t *run_new(const Experiments__Experiment *experiment) {

@@ -3,6 +3,7 @@
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/number.h"
+#include "runtime/format/url.h"
 
 typedef enum {
     FLAG_TEXT,      // a string at `offset`
@@ -125,13 +126,12 @@ static bool is_word_of(arena_t *arena, const char *words, const char *word) {
     return !strchr(word, ' ') && strstr(words, arena_printf(arena, " %s ", word));
 }
 
-static bool read_url(arena_t *arena, const char *url, envtest_endpoint_t *ret) {
-    if (!has_prefix(url, "http://")) return false;
-    char *host = arena_strdup(arena, url + strlen("http://")), *colon = strrchr(host, ':');
-    if (!colon || !number_parse(colon + 1, 1, UINT16_MAX, &ret->port)) return false;
-    *colon = 0;
-    if (*host == '[' && colon[-1] == ']') host++, colon[-1] = 0;
-    ret->host = streq(host, "localhost") ? "127.0.0.1" : host;
+static bool read_url(arena_t *arena, const char *text, envtest_endpoint_t *ret) {
+    url_t url;
+    if (!url_parse(arena, text, &url) || !streq(url.scheme, "http") || url.user ||
+        !streq(url.target, "/") || !number_parse(url.port, 1, UINT16_MAX, &ret->port))
+        return false;
+    ret->host = streq(url.host, "localhost") ? "127.0.0.1" : url.host;
     return ip_parse(ret->host).family != IP_NONE;
 }
 

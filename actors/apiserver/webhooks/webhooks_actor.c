@@ -190,7 +190,7 @@ static void on_credit(actor_t *me, const message_t *msg, const void *body) {
 static void add_request(const url_t *url, const Webhook__Call *call, text_t *out) {
     const char *host = arena_printf(out->arena, strchr(url->host, ':') ? "[%s]:%s" : "%s:%s",
                                     url->host, url->port);
-    http_head_begin(out, "POST", url->path, host);
+    http_head_begin(out, "POST", url->target, host);
     http_head_add(out, "Content-Type", "application/json");
     http_head_add(out, "Accept", "application/json, */*");
     http_head_add(out, "Accept-Encoding", "identity");
@@ -219,7 +219,7 @@ static void on_call(actor_t *me, const message_t *msg, const void *body) {
     url_t url;
     why_t why;
     tls_client_t *tls = NULL;
-    err_t err = url_parse(actor_arena(me), or_empty(call->url), &url, &why);
+    err_t err = url_parse_https(actor_arena(me), or_empty(call->url), &url, &why);
     if (!err && imap_len(&self->calls) >= REQUESTS_MAX)
         err = why_set(&why, ERR_OVERLOADED, "%d requests to webhooks are under way", REQUESTS_MAX);
     if (!err) {

@@ -3,6 +3,7 @@
 #include "actors/shared/helm/helm_inputs.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/url.h"
 #include <strings.h>
 
 #define FILES  "/files"  // where the Job mounts the Secret
@@ -156,16 +157,6 @@ static const char *master_variable(const helm_chart_t *chart, const char *name) 
     return "";
 }
 
-// Returns the host of a URL; "" for another text.
-static const char *host_of(arena_t *arena, const char *url) {
-    const char *host = strstr(url, "://");
-    if (!host) return "";
-    host += strlen("://");
-    const char *user_end = memrchr(host, '@', strcspn(host, "/"));
-    if (user_end) host = user_end + 1;
-    return arena_strndup(arena, host, strcspn(host, ":/"));
-}
-
 // The API, other Services and private addresses are never behind the proxy. A pod cannot reach a
 // proxy on the master's loopback.
 static void add_proxy(helm_renderer_t *r) {
@@ -174,15 +165,17 @@ static void add_proxy(helm_renderer_t *r) {
     const size_t before = r->env.len;
     for (size_t i = 0; i < LENGTH_OF(names); i++) {
         const char *url = master_variable(chart, names[i]);
-        const char *host = strstr(url, "://") ? host_of(r->arena, url) : url;
-        if (*url && !has_prefix(host, "127.") && !has_prefix(host, "localhost"))
+        url_t proxy;
+        if (*url && !(url_parse_assuming(r->arena, "http", url, &proxy) && url_is_loopback(&proxy)))
             add_variable(r, names[i], bytes_of_text(url));
     }
     if (r->env.len == before) return;
     const char *repo = text_of(chart->spec, "repo");
-    const char *source = host_of(r->arena, *repo ? repo : text_of(chart->spec, "chart"));
+    url_t url;
+    const char *source =
+        url_parse(r->arena, *repo ? repo : text_of(chart->spec, "chart"), &url) ? url.host : "";
     const bool is_inside =
-        !strchr(source, '.') || (chart->is_service && chart->is_service(chart->arg, source));
+        !strpbrk(source, ".:") || (chart->is_service && chart->is_service(chart->arg, source));
     json_addf(&r->env,
               ",{'name':'NO_PROXY','value':'$(KUBERNETES_SERVICE_HOST),.svc,.cluster.local,"
               "10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,%s,%s'}",

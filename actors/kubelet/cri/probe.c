@@ -2,6 +2,8 @@
 #include "runtime/base/utf8.h"
 #include "runtime/base/version.h"
 #include "runtime/format/ip.h"
+#include "runtime/format/number.h"
+#include "runtime/format/url.h"
 #include "runtime/io/typed_file.h"
 #include <ctype.h>
 #include <errno.h>
@@ -118,34 +120,31 @@ bool probe_start(probe_t *p, const Node__Probe *what) {
 // ---- redirects --------------------------------------------------------------------------------
 // Where `location` leads from the current request. False: to another host, or to no address.
 static bool follow(probe_t *p, const char *location) {
-    bool is_tls = p->is_tls;
-    const char *rest = location;
-    if (!strncasecmp(rest, "http://", 7) || !strncasecmp(rest, "https://", 8)) {
-        is_tls = rest[4] == 's' || rest[4] == 'S';
-        rest += is_tls ? 6 : 5;
-    }
-    char *path = NULL;
-    if (has_prefix(rest, "//")) {
-        bool has_brackets = rest[2] == '[';
-        size_t host_len = strcspn(rest += 2 + has_brackets, has_brackets ? "]" : ":/?#");
-        if (host_len != strlen(p->host) || strncmp(rest, p->host, host_len) != 0) return false;
-        rest += host_len + (rest[host_len] == ']');
-        p->port = *rest == ':' ? (uint32_t)strtoul(rest + 1, NULL, 10) : is_tls ? 443 : 80;
-        rest += strcspn(rest, "/?#");
-        path = str_printf("%s%s", *rest == '/' ? "" : "/", rest);
+    CLEANUP(arena_done) arena_t arena = {0};
+    url_t url;
+    if (!url_parse(&arena, location, &url)) return false;
+    int folder = 0; // of the current path, for a relative one
+    if (*url.scheme || *url.authority) {
+        if (!*url.scheme) url.scheme = p->is_tls ? "https" : "http";
+        const bool is_tls = streq(url.scheme, "https");
+        int64_t port;
+        if (!streq(url.host, p->host) || !(is_tls || streq(url.scheme, "http")) ||
+            !number_parse(url_port_or_default(&url), 1, UINT16_MAX, &port))
+            return false;
+        p->is_tls = is_tls;
+        p->port = (uint32_t)port;
         free(p->host_header); // it was meant for the first address
         p->host_header = NULL;
-    } else if (*rest == '/') {
-        path = str_dup(rest);
-    } else { // relative to the folder of the current path
-        size_t folder = strcspn(p->path, "?#");
+    } else if (!*url.path) { // only a query
+        folder = (int)strcspn(p->path, "?#");
+        url.target += strlen("/");
+    } else if (*url.path != '/') {
+        folder = (int)strcspn(p->path, "?#");
         while (folder > 1 && p->path[folder - 1] != '/') folder--;
-        path = str_printf("%.*s%s", (int)folder, p->path, rest);
     }
-    path[strcspn(path, "#")] = 0;
+    char *path = str_printf("%.*s%s", folder, p->path, url.target);
     free(p->path);
     p->path = path;
-    p->is_tls = is_tls;
     return true;
 }
 

@@ -1,5 +1,6 @@
 #include "actors/kubelet/images/registries.h"
 #include "runtime/api/kinds.h"
+#include "runtime/format/url.h"
 #include "runtime/io/config_tree.h"
 #include <strings.h>
 
@@ -19,21 +20,19 @@ static const node_t *first_in(const node_t *n) {
 // ---- endpoints ----------------------------------------------------------------------------------
 typedef struct {
     const char *scheme, *host, *path; // the path has no "/" at its end
+    bool is_loopback;
 } endpoint_t;
 
-static endpoint_t endpoint_of(arena_t *arena, const char *url) {
-    const char *mark = strstr(url, "://"), *host = mark ? mark + strlen("://") : url;
-    size_t host_len = strcspn(host, "/"), path_len = strlen(host + host_len);
-    while (path_len && host[host_len + path_len - 1] == '/') path_len--;
-    return (endpoint_t){mark ? arena_strndup(arena, url, (size_t)(mark - url)) : "https",
-                        arena_strndup(arena, host, host_len),
-                        arena_strndup(arena, host + host_len, path_len)};
-}
-
-static bool is_loopback(const char *host) {
-    return streq(host, "localhost") || has_prefix(host, "localhost:") ||
-           has_prefix(host, "[::1]") ||
-           (has_prefix(host, "127.") && !host[strspn(host, "0123456789.:")]);
+// The host is "" if the text is no URL of a server.
+static endpoint_t endpoint_of(arena_t *arena, const char *text) {
+    url_t url;
+    const bool is_valid = url_parse_assuming(arena, "https", text, &url) && !url.user;
+    size_t path_len = strlen(url.target);
+    while (path_len && url.target[path_len - 1] == '/') path_len--;
+    return (endpoint_t){.scheme = url.scheme,
+                        .host = is_valid ? url.authority : "",
+                        .path = arena_strndup(arena, url.target, path_len),
+                        .is_loopback = url_is_loopback(&url)};
 }
 
 static const char *server_of(const char *name) {
@@ -247,7 +246,7 @@ void registries_hosts(const registries_t *r, const char *name, const registries_
         endpoint_t e = endpoint_of(&arena, n->text);
         add_endpoint(&arena, r, mirror, e, out);
         e.scheme = "http"; // k3s means that on loopback, and earlier releases meant https
-        if (!strstr(n->text, "://") && is_loopback(e.host)) add_endpoint(&arena, r, mirror, e, out);
+        if (!strstr(n->text, "://") && e.is_loopback) add_endpoint(&arena, r, mirror, e, out);
     }
 }
 

@@ -3,6 +3,7 @@
 #include "runtime/api/tree/node.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/url.h"
 #include <fnmatch.h>
 
 enum { NODES_MAX = 100 * 1000, PARTS_MAX = 32 };
@@ -25,14 +26,13 @@ typedef struct {
 
 // ---- reading ------------------------------------------------------------------------------------
 // "https://index.docker.io/v1/" is how Docker names its registry: the version is no part of a path.
+// Returns NULL for an invalid name.
 static const char *registry_of(arena_t *arena, const char *name) {
-    const char *at = has_prefix(name, "https://")  ? name + 8
-                     : has_prefix(name, "http://") ? name + 7
-                                                   : name;
-    size_t host_len = strcspn(at, "/");
-    const char *path = at + host_len;
+    url_t url;
+    if (!url_parse_assuming(arena, "https", name, &url)) return NULL;
+    const char *path = url.path;
     if (has_prefix(path, "/v1/") || has_prefix(path, "/v2/")) path += 3;
-    return arena_printf(arena, "%.*s%s", (int)host_len, at, streq(path, "/") ? "" : path);
+    return arena_printf(arena, "%s%s", url.authority, streq(path, "/") ? "" : path);
 }
 
 // base64 of "user:password", with or without padding.
@@ -60,7 +60,7 @@ static void add_registries(keyring_t *k, const node_t *registries, const char *s
         const pull_secret_entry_t e = {.registry = registry_of(k->arena, n->key),
                                        .credential = {.auth = login, .secret_uid = secret_uid},
                                        .order = k->all.len};
-        vec_push(&k->all, e);
+        if (e.registry) vec_push(&k->all, e);
     }
 }
 

@@ -61,7 +61,7 @@ static const char *want_domain(const char *value) {
 static const char *want_https(const char *value) {
     arena_t arena CLEANUP(arena_done) = {0};
     url_t url;
-    return url_parse(&arena, value, &url, NULL) ? "a URL that begins with https://" : NULL;
+    return url_parse_https(&arena, value, &url, NULL) ? "a URL that begins with https://" : NULL;
 }
 
 static const char *want_issuer(const char *value) {

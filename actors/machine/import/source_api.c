@@ -4,7 +4,9 @@
 #include "runtime/base/fs.h"
 #include "runtime/base/map.h"
 #include "runtime/format/base64.h"
+#include "runtime/format/ip.h"
 #include "runtime/format/percent.h"
+#include "runtime/format/url.h"
 #include "runtime/io/config_tree.h"
 #include "runtime/io/typed_file.h"
 
@@ -36,18 +38,13 @@ static err_t read_pem(arena_t *arena, const char *kubeconfig, const node_t *map,
 }
 
 static err_t read_server(arena_t *arena, const node_t *cluster, source_api_t *api, why_t *why) {
-    const char *url = import_text_at(cluster, "server");
     const char *name = import_text_at(cluster, "tls-server-name");
-    if (!has_prefix(url, "https://"))
+    url_t url;
+    if (url_parse_https(arena, import_text_at(cluster, "server"), &url, NULL))
         return why_set(why, ERR_INVALID, "its current context names no https:// server");
-    url += strlen("https://");
-    const char *address = arena_strndup(arena, url, strcspn(url, "/"));
-    const char *port = strchr(*address == '[' ? or_empty(strchr(address, ']')) : address, ':');
-    api->prefix = streq(url + strlen(address), "/") ? "" : url + strlen(address);
-    api->client.address = port ? address : arena_printf(arena, "%s:443", address);
-    const char *host = address + (*address == '[');
-    api->client.server_name =
-        *name ? name : arena_strndup(arena, host, strcspn(host, *address == '[' ? "]" : ":"));
+    api->prefix = streq(url.path, "/") ? "" : url.path;
+    api->client.address = ip_with_port(arena, url.host, (int)strtol(url.port, NULL, 10));
+    api->client.server_name = *name ? name : url.host;
     return ERR_OK;
 }
 

@@ -98,13 +98,13 @@ err_t own_kubeconfig_admin(arena_t *arena, const topology_vars_t *vars, const ch
 const char *own_kubeconfig_host(arena_t *arena, const topology_vars_t *vars) {
     url_t url;
     const char *server = kubeconfig_value(arena, read_admin(arena, vars), "server");
-    return url_parse(arena, server, &url, NULL) ? "" : url.host;
+    return url_parse_https(arena, server, &url, NULL) ? "" : url.host;
 }
 
 static err_t replace_server(arena_t *arena, const topology_vars_t *vars, const char *text,
                             const url_t *old, const char *host, int port, why_t *why) {
     const char *server = arena_printf(arena, "https://%s%s", ip_with_port(arena, host, port),
-                                      streq(old->path, "/") ? "" : old->path);
+                                      streq(old->target, "/") ? "" : old->target);
     return kubeconfig_replace(admin_path(arena, vars),
                               kubeconfig_with(arena, text, "server", server), why);
 }
@@ -113,7 +113,7 @@ err_t own_kubeconfig_follow(arena_t *arena, const topology_vars_t *vars, const c
                             why_t *why) {
     const char *text = read_admin(arena, vars), *server = kubeconfig_value(arena, text, "server");
     url_t url;
-    if (url_parse(arena, server, &url, NULL) || (old_ip && !streq(url.host, old_ip)) ||
+    if (url_parse_https(arena, server, &url, NULL) || (old_ip && !streq(url.host, old_ip)) ||
         streq(url.host, vars->node_ip))
         return ERR_OK;
     return replace_server(arena, vars, text, &url, vars->node_ip, (int)strtol(url.port, NULL, 10),
@@ -128,7 +128,7 @@ err_t own_kubeconfig_follow_port(arena_t *arena, const topology_t *t, why_t *why
         note ? strtol(note + strlen(PORT_NOTE), NULL, 10) : gateway_args_default.port;
     url_t url;
     if (!gateway || !gateway->port || gateway->port == former ||
-        url_parse(arena, kubeconfig_value(arena, text, "server"), &url, NULL))
+        url_parse_https(arena, kubeconfig_value(arena, text, "server"), &url, NULL))
         return ERR_OK;
     const int port = (int)strtol(url.port, NULL, 10);
     return replace_server(arena, &t->vars, with_port_note(arena, text, (int)gateway->port), &url,

@@ -53,7 +53,7 @@ static void begin(url_monitor_t *self, actor_t *me, url_route_t route) {
     if (r->fd < 0 || (self->address.has_tls && tls_client_new(NULL, &tls, &why)))
         return finish(self, me, r);
     if (tls) tls_client_set_name(tls, self->host);
-    http_head_begin(&head, "GET", self->address.url.path, self->host);
+    http_head_begin(&head, "GET", self->address.url.target, self->host);
     http_head_add(&head, "Connection", "close");
     http_head_end(&head, (bytes_t){0});
     http_client_start(&r->http, &tls, &head);

@@ -54,11 +54,11 @@ static void call(upgrade_server_t server, text_t *findings) {
 
 static void call_url(upgrade_server_t server, const char *text, text_t *findings) {
     url_t url;
-    if (url_parse(findings->arena, text, &url, nullptr)) return; // no release can call it
+    if (url_parse_https(findings->arena, text, &url, nullptr)) return; // no release can call it
     server.https.address =
         ip_with_port(findings->arena, url.host, (int)strtol(url.port, nullptr, 10));
     server.https.server_name = url.host;
-    server.path = url.path;
+    server.path = url.target;
     call(server, findings);
 }
 

@@ -47,7 +47,7 @@ err_t ui_url_set(actor_t *me, const char *url, why_t *why) {
     url = arena_printf(&self->arena, "%s%s", strstr(url, "://") ? "" : "http://", url);
     if (experiment_read_address(&self->arena, url, &m->address, why))
         return why_wrap(why, ERR_BAD_REQUEST, "the URL");
-    m->host = m->address.authority;
+    m->host = m->address.url.authority;
     m->needs_success = true;
     m->ip = "127.0.0.1"; // as in a browser, which also knows the names below localhost
     const err_t err = has_suffix(m->address.url.host, ".localhost")

@@ -96,8 +96,7 @@ static const cel_t *get_expression(oidc_reader_t *r, const node_t *map, const ch
 static const char *get_url(oidc_reader_t *r, const node_t *map, const char *key) {
     const char *text = get_text(r, map, key);
     url_t url;
-    if (text &&
-        (url_parse(r->arena, text, &url, NULL) || strpbrk(text, "?#") || strchr(url.host, '@')))
+    if (text && (url_parse_https(r->arena, text, &url, NULL) || strpbrk(text, "?#")))
         fail(r, node_get(map, key), "must be an https URL without a user, a query and a fragment");
     return text;
 }

@@ -16,8 +16,8 @@ err_t oidc_discovery_parse(arena_t *arena, const char *issuer, bytes_t json, con
         return why_set(why, ERR_MALFORMED, "the document is that of issuer \"%.200s\"",
                        or_empty(node_get_str(root, "issuer")));
     *ret_url = arena_strdup(arena, or_empty(node_get_str(root, "jwks_uri")));
-    return url_parse(arena, *ret_url, &url, why) ? why_wrap(why, ERR_MALFORMED, "jwks_uri")
-                                                 : ERR_OK;
+    return url_parse_https(arena, *ret_url, &url, why) ? why_wrap(why, ERR_MALFORMED, "jwks_uri")
+                                                       : ERR_OK;
 }
 
 static void close_fd(actor_t *me, oidc_fetch_t *f) {
@@ -39,15 +39,14 @@ static err_t begin_get(actor_t *me, oidc_fetch_t *f, const char *text, why_t *wh
     http_client_done(&f->http);
     text_reset(&f->body);
     f->url = text;
-    err_t err = url_parse(&f->arena, text, &url, why);
+    err_t err = url_parse_https(&f->arena, text, &url, why);
     if (!err)
         err = tls_client_new(&(tls_trust_t){url.host, bytes_of_str(f->issuer->authorities)}, &tls,
                              why);
     if (err) return err;
     // The host is sent as written: some issuers derive their own URL from it.
-    const char *host = text + strlen("https://");
     text_t request = {.arena = &f->arena};
-    http_head_begin(&request, "GET", url.path, arena_strndup(&f->arena, host, strcspn(host, "/?")));
+    http_head_begin(&request, "GET", url.target, url.authority);
     http_head_add(&request, "Accept", "application/json, */*");
     http_head_add(&request, "User-Agent", "troupe");
     http_head_add(&request, "Connection", "close");

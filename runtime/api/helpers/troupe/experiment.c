@@ -63,22 +63,18 @@ err_t experiment_read_pods(arena_t *arena, const char *target, const char *actio
                           : "the actions for pods are kill, pause, partition, drop and delay");
 }
 
-static bool has_scheme(const char *text, const char *scheme) {
-    return !strncasecmp(text, scheme, strlen(scheme));
-}
-
 err_t experiment_read_address(arena_t *arena, const char *text, experiment_address_t *ret,
                               why_t *why) {
-    text = arena_strndup(arena, text, strcspn(text, "#")); // a fragment is not for the server
-    const char *scheme_end = strstr(text, "://");
-    const char *rest = scheme_end ? scheme_end + strlen("://") : text;
+    url_t url;
     int64_t port;
-    *ret = (experiment_address_t){.has_tls = has_scheme(text, "https://"), .is_bare = !scheme_end};
-    if ((scheme_end && !ret->has_tls && !has_scheme(text, "http://")) ||
-        url_parse_rest(arena, rest, ret->has_tls ? "443" : "80", &ret->url) ||
-        !number_parse(ret->url.port, 1, UINT16_MAX, &port))
+    const bool is_url = url_parse_assuming(arena, "http", text, &url);
+    url.port = url_port_or_default(&url);
+    *ret = (experiment_address_t){.url = url,
+                                  .has_tls = streq(url.scheme, "https"),
+                                  .is_bare = !strstr(text, "://")};
+    if (!is_url || !(ret->has_tls || streq(url.scheme, "http")) || url.user || !*url.host ||
+        !number_parse(url.port, 1, UINT16_MAX, &port))
         return why_set(why, ERR_BAD_REQUEST, "must be ADDRESS:PORT, or a URL with http or https");
-    ret->authority = arena_strndup(arena, rest, strcspn(rest, "/?"));
     if (streq(ret->url.host, "localhost")) ret->url.host = "127.0.0.1";
     return ERR_OK;
 }

@@ -40,8 +40,7 @@ err_t experiment_read_pods(arena_t *arena, const char *target, const char *actio
                            experiment_target_t *ret_target, why_t *why) MUST_USE;
 
 typedef struct {
-    url_t url;
-    const char *authority; // host and port, as they are written
+    url_t url; // always with a port
     bool has_tls;
     bool is_bare; // it has no scheme, so it asks only for any answer
 } experiment_address_t;

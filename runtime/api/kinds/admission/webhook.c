@@ -1,7 +1,9 @@
 // webhook - what the kinds of admissionregistration.k8s.io share.
 #include "runtime/api/kinds/admission/webhook.h"
 #include "runtime/api/cel/cel.h"
+#include "runtime/api/strict.h"
 #include "runtime/base/str_list.h"
+#include "runtime/format/url.h"
 
 enum { TIMEOUT_MAX_S = 30, CONDITIONS_MAX = 64, HTTPS_PORT = 443 };
 
@@ -168,22 +170,18 @@ void check_match_resources(field_errors_t *e, const path_t *path, const match_re
 // ---- where a webhook is -------------------------------------------------------------------------
 #define URL_FORM "; desired format: https://host[/path]"
 
-void check_webhook_url(field_errors_t *e, const path_t *path, const char *url) {
-    const char *colon = strstr(url, "://");
-    const char *scheme = colon ? arena_strndup(e->arena, url, (size_t)(colon - url)) : "";
-    const char *rest = colon ? colon + 3 : url, *query = strchr(url, '?'), *part = strchr(url, '#');
-    const char *host = colon ? arena_strndup(e->arena, rest, strcspn(rest, "/?#")) : "";
-    const char *user = strrchr(host, '@');
-    if (!streq(scheme, "https"))
-        tell_invalid(e, path, scheme, "'https' is the only allowed URL scheme" URL_FORM);
-    if (!*(user ? user + 1 : host)) tell_invalid(e, path, "", "host must be provided" URL_FORM);
-    if (user)
-        tell_invalid(e, path, arena_strndup(e->arena, host, (size_t)(user - host)),
-                     "user information is not permitted in the URL");
-    if (part && part[1]) tell_invalid(e, path, part + 1, "fragments are not permitted in the URL");
-    if (query && (!part || query < part) && query[1] && query[1] != '#')
-        tell_invalid(e, path, arena_strndup(e->arena, query + 1, strcspn(query + 1, "#")),
-                     "query parameters are not permitted in the URL");
+void check_webhook_url(field_errors_t *e, const path_t *path, const char *text) {
+    url_t url;
+    if (!url_parse(e->arena, text, &url))
+        return tell_required(strict(e), path, "url must be a valid URL" URL_FORM);
+    if (!streq(url.scheme, "https"))
+        tell_invalid(e, path, url.scheme, "'https' is the only allowed URL scheme" URL_FORM);
+    if (!*url.authority) tell_invalid(e, path, "", "host must be provided" URL_FORM);
+    if (url.user) tell_invalid(e, path, url.user, "user information is not permitted in the URL");
+    if (*url.fragment)
+        tell_invalid(e, path, url.fragment, "fragments are not permitted in the URL");
+    if (*url.query)
+        tell_invalid(e, path, url.query, "query parameters are not permitted in the URL");
 }
 
 static void check_url_path(field_errors_t *e, const path_t *path, const char *value) {

@@ -41,7 +41,7 @@ void webhook_client_defaults(Admissionregistration__WebhookClientConfig *client)
 void match_resources_defaults(arena_t *arena, match_resources_t *match); // NULL: nothing to do
 void check_webhooks(field_errors_t *e, const webhook_t *hooks, size_t len);
 // These three also check the conversion webhook of a CustomResourceDefinition.
-void check_webhook_url(field_errors_t *e, const path_t *path, const char *url);
+void check_webhook_url(field_errors_t *e, const path_t *path, const char *text);
 void check_webhook_service(field_errors_t *e, const path_t *path, int32_t port,
                            const char *url_path); // `url_path` may be NULL
 void check_review_versions(field_errors_t *e, const path_t *path, const char *const *versions,

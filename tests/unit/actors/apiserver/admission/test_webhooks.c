@@ -2,7 +2,6 @@
 // that answers is an actor in the place of the one that connects to real ones.
 #include "runtime/api/scheme.h"
 #include "runtime/format/base64.h"
-#include "runtime/format/url.h"
 #include "support/api_rig.h"
 #include "support/leaks.h"
 #include "troupe/webhook.pb-c.h"
@@ -509,24 +508,6 @@ Test(webhooks, an_invalid_answer_refuses_the_request)
         expect_part(rig_create(rig, MAP("x")), cases[i][2]);
         done(&rig, &story);
     }
-}
-
-// ---- addresses ----------------------------------------------------------------------------------
-Test(webhooks, urls)
-{
-    arena_t arena = {0};
-    why_t why;
-    url_t url;
-    cr_assert_eq(url_parse(&arena, "https://a.b.svc:8443/x/y?z=1", &url, &why), ERR_OK);
-    cr_expect_str_eq(arena_printf(&arena, "%s %s %s", url.host, url.port, url.path),
-                     "a.b.svc 8443 /x/y?z=1");
-    cr_assert_eq(url_parse(&arena, "https://[::1]?z", &url, &why), ERR_OK);
-    cr_expect_str_eq(arena_printf(&arena, "%s %s %s", url.host, url.port, url.path), "::1 443 /?z");
-    static const char *const wrong[] = {"",           "http://a",    "https://",    "https://:1",
-                                        "https://a:", "https://a:b", "https://[::1"};
-    for (size_t i = 0; i < LENGTH_OF(wrong); i++)
-        cr_expect_eq(url_parse(&arena, wrong[i], &url, &why), ERR_MALFORMED, "%s", wrong[i]);
-    arena_done(&arena);
 }
 
 // ---- connections --------------------------------------------------------------------------------

@@ -150,6 +150,9 @@ Test(helm_job, the_proxy_is_not_used_for_what_is_inside)
         {"{chart: c, repo: 'http://anna@museum.shop:80/a'}", "http_proxy=http://p",
          "/16,museum.shop,"},
         {"{chart: 'oci://charts.example/c'}", "HTTPS_PROXY=p:3128", "/16,,"},
+        {"{chart: 'oci://[2001:db8::1]/c'}", "HTTPS_PROXY=http://[2001:db8::2]:3128", "/16,,"},
+        {"{chart: 'oci://charts.example/c'}", "HTTPS_PROXY=http://[::1]:3128", NULL},
+        {"{chart: 'oci://charts.example/c'}", "HTTPS_PROXY=anna:secret@localhost:3128", NULL},
         {"{chart: 'oci://charts.example/c'}", "HTTPS_PROXY=http://127.0.0.1:3128", NULL}};
     CLEANUP(arena_done) arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
