@@ -185,7 +185,6 @@ err_t dev_names_find_kept(arena_t *arena, const char *name, const char **ret_fol
                                           link, target + strlen("../"))
                            : target,
                        name);
-    if (!dev_record_exists(link) && keeper_of(link)) return ERR_OK; // an earlier release runs it
     if (!dev_record_exists(link))
         return why_set(why, ERR_EXISTS,
                        "%s cannot be read, or is left from an earlier release; `troupe dev delete "

@@ -14,7 +14,7 @@
 // A better source overrules: peers of the old id are dropped then. A process that knows its cluster
 // from `peers` alone tells the id, but no other process adopts it from there: two workers cannot
 // keep a cluster's id alive that has no store any more. A peer that names no cluster is accepted:
-// it is an older release, or has not been told yet.
+// it has not been told yet.
 //
 // One per process; any thread may call.
 #pragma once

@@ -88,7 +88,6 @@ bool discovery_handle(discovery_t *d, actor_t *me, const message_t *msg, const v
     if (type == &api__kinds__descriptor) learn(d, me, body);
     bool failed = type == &actor__failure__descriptor;
     if (!failed && type != &api__kinds__descriptor) return false;
-    // An API server of an older release does not take the question.
     bool soon = failed && err_is_retryable(api_failure(actor_arena(me), body).err);
     actor_timer(me, d->tag, soon ? DISCOVERY_RETRY_MS : DISCOVERY_INTERVAL_MS);
     return true;

@@ -43,11 +43,8 @@ const char *keyring_version(arena_t *arena, const Keys__Keyring *ring) {
 
 bool keyring_is_reported(arena_t *arena, const Keys__Keyring *ring,
                          const Keys__MasterState *state) {
-    if (!state || !state->keyring) return false;
-    if (state->keeps_values)
-        return streq(keyring_version(arena, ring), keyring_version(arena, state->keyring));
-    return streq(keyring_version_of_keys(arena, ring),
-                 keyring_version_of_keys(arena, state->keyring));
+    return state && state->keyring &&
+           streq(keyring_version(arena, ring), keyring_version(arena, state->keyring));
 }
 
 static Keys__Keyring *keyring_new(arena_t *arena, uint64_t generation) {

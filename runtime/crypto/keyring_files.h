@@ -2,7 +2,7 @@
 //
 // A cluster's first start, or else its first rotation or value, makes DIR/keyring, which is
 // replaced as a whole. From then on the
-// other files are copies (key_copies.h): for people, for earlier releases, and to make a lost
+// other files are copies (key_copies.h): for people, and to make a lost
 // keyring anew. DIR/values is the copy of the values, which an earlier release drops from the
 // keyring. Each keyring that is read or written gets the newer values of that copy.
 // A key that a write would destroy is first kept as NAME.before-TIME, unless a step has retired it.

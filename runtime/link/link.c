@@ -3,6 +3,7 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
+#include "runtime/base/release.h"
 #include "runtime/base/version.h"
 #include "runtime/link/link_inner.h"
 #include <errno.h>
@@ -231,7 +232,7 @@ static Actor__Hello introduction(const link_t *l, lane_kind_t kind, uint64_t ses
     hello.cluster_id = cluster.id;
     hello.cluster_firm = cluster.firm;
     hello.cluster_uid = uid_for_parts(l);
-    hello.knows_parts = true;
+    hello.knows_parts = true; // only release 0.4.0 reads it
     hello.mark = link_own_mark(l);
     link_member_t own = link_cluster_member(actor_cluster(l->me));
     if (*own.name && own.cluster == cluster.id) {
@@ -520,7 +521,6 @@ static peer_t *peer_new(conn_t *c, const Actor__Hello *hello) {
     p->host = name_cut(hello->host);
     p->boot_id = hello->boot_id;
     p->session = hello->session;
-    p->knows_parts = hello->knows_parts;
     p->principal = name_ref(c->principal);
     map_put(&c->link->peers, p->process, p);
     for (int i = 0; i < LANES; i++) {
@@ -598,6 +598,9 @@ static const char *hello_mistake(const conn_t *c, const Actor__Hello *hello) {
                             "its program (%.40s) speaks format %u of the wire, this one (%s) %d: "
                             "update the older one",
                             hello->version, hello->format, TROUPE_VERSION, WIRE_FORMAT);
+    why_t why;
+    if (release_check_step("it", hello->version, TROUPE_VERSION, &why))
+        return arena_strdup(actor_arena(c->link->me), why.text);
     if (!is_process_name(hello->process)) return "its process has no valid name";
     if (streq(hello->process, args->of.process)) return "it has the name of this process";
     if (!is_empty(args->connect.peer) && !streq(hello->process, args->connect.peer))
@@ -982,7 +985,7 @@ err_t link_carry(link_t *l, envelope_t **env) {
     if (envelope_bytes(*env) > MESSAGE_MAX_BYTES) return ERR_TOO_LARGE;
     peer_t *p = map_get(&l->carriers, (*env)->to->text);
     if (!p) return ERR_UNAVAILABLE;
-    if ((*env)->principal && !link_may_relay(l, p, *env)) return ERR_FORBIDDEN;
+    if ((*env)->principal && !link_may_relay(l, *env)) return ERR_FORBIDDEN;
     conn_t *c = p->lanes[(*env)->control ? LANE_CONTROL : LANE_BULK];
     err_t e = c ? send_or_queue(c, env) : ERR_UNAVAILABLE;
     if (e == ERR_UNAVAILABLE && c && !c->lost) conn_lose(c, "the connection is gone");

@@ -71,7 +71,6 @@ struct peer {
     link_claim_t cluster; // joined with (link_cluster.h); id 0: not joined
     era_mark_t mark;      // the last one that it has sent
     bool up;              // its actors are in the directory
-    bool knows_parts;    // see Hello
     bool talks;           // greeted on both lanes: it knows our actors, too
 };
 
@@ -144,8 +143,8 @@ bool link_is_local(const name_t *principal); // its socket is open only to proce
 bool link_lists(const link_t *l, const place_t *place); // are the link's peers told of this actor?
 // Is this the name of the peer's process, of one of its parts, or of one that its hub knows?
 bool link_has_process(const conn_t *c, const char *process);
-// May a message that came over a link go on to this peer?
-bool link_may_relay(const link_t *l, const peer_t *to, const envelope_t *env);
+// May a message that came over a link go on over this one?
+bool link_may_relay(const link_t *l, const envelope_t *env);
 
 // ---- sockets -----------------------------------------------------------------------------------
 // Socket with limits, watched by the actor; not yet bound or connected. `domain`: who may connect.

@@ -31,11 +31,7 @@ bool link_has_process(const conn_t *c, const char *process) {
             of->may_speak_as(of->may_speak_as_arg, c->principal->text, process));
 }
 
-// A release without parts ends the link when it gets a message from an actor that it does not know.
-bool link_may_relay(const link_t *l, const peer_t *to, const envelope_t *env) {
-    if (l->args->listen.is_for_parts) return true;
-    if (!is_principal(env->principal, "part") && !is_principal(env->principal, LINK_PRINCIPAL_EDGE))
-        return false;
-    return to->knows_parts ||
-           (!has_prefix(env->from->text, "system/") && !has_prefix(env->from->text, "port/"));
+bool link_may_relay(const link_t *l, const envelope_t *env) {
+    return l->args->listen.is_for_parts || is_principal(env->principal, "part") ||
+           is_principal(env->principal, LINK_PRINCIPAL_EDGE);
 }

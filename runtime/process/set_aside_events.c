@@ -65,7 +65,7 @@ void set_aside_events_on_timer(set_aside_events_t *events, actor_t *me) {
     if (lacks_any) actor_timer(me, SET_ASIDE_EVENTS_TAG, POLL_MS);
 }
 
-// An API server of an earlier release forbids the event, and so does a namespace that is deleted.
+// A namespace that is being deleted forbids the event.
 void set_aside_events_on_outcome(set_aside_events_t *events, actor_t *me, err_t err) {
     bool is_final = !err || err == ERR_EXISTS || err == ERR_FORBIDDEN || err == ERR_INVALID ||
                     err == ERR_NOT_FOUND;

@@ -211,7 +211,6 @@ static void pass_on(surveyor_t *s, const char *process, bytes_t answer, err_t er
     tail.process = process;
     tail.state = !err                     ? SURVEY__REPORT__STATE__RUNNING
                  : err == ERR_UNAVAILABLE ? SURVEY__REPORT__STATE__GONE
-                 : err == ERR_UNHANDLED   ? SURVEY__REPORT__STATE__UNSUPPORTED
                                           : SURVEY__REPORT__STATE__SILENT;
     text_t joined = {.arena = actor_arena(s->me)};
     bytes_t packed = msg_pack(joined.arena, &tail.base);

@@ -986,8 +986,8 @@ static bool has_alarm(world_t *w, size_t i, const char *text) {
     arena_t arena = {0};
     const Store__StatusReply *status = status_of(w, i, &arena);
     bool has = false;
-    for (size_t k = 0; status && k < status->n_alarms; k++)
-        has = has || strstr(status->alarms[k], text);
+    for (size_t k = 0; status && k < status->n_problems; k++)
+        has = has || strstr(status->problems[k]->message, text);
     arena_done(&arena);
     return has;
 }

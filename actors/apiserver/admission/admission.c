@@ -128,7 +128,6 @@ const admission_plugin_t admission_plugins[] = {
     {"PodTopologyLabels", .mutate = pod_node_copy_topology, .repeats = true},
     {"NodeDeclaredFeatureValidator", .validate = pod_node_check_features},
     {"PodResizeValidator", .validate = pod_node_check_room},
-    {"OlderMasters", .validate = older_masters_validate},
     {"LastMaster", .validate = last_master_validate},
     {"ReplicatedVolumes", .mutate = verdicts_mutate, .validate = verdicts_validate},
     {"MutatingAdmissionPolicy, MutatingAdmissionWebhook", .mutate = policies_and_webhooks_mutate},

@@ -43,7 +43,6 @@ bool external_ips_validate(deciding_t *d);    // ExternalIPs
 bool ingress_address_validate(deciding_t *d); // IngressAddress
 bool event_share_validate(deciding_t *d);     // EventShare
 bool backup_commands_check(deciding_t *d);    // BackupCommands
-bool older_masters_validate(deciding_t *d);
 bool last_master_validate(deciding_t *d);
 bool verdicts_mutate(deciding_t *d); // ReplicatedVolumes
 bool verdicts_validate(deciding_t *d);

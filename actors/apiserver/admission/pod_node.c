@@ -50,7 +50,7 @@ static bool require_feature(deciding_t *d, const char *feature) {
                         feature, node->metadata->name));
 }
 
-// The node of an earlier release would ignore these changes.
+// A node that does not declare the feature would ignore these changes.
 bool pod_node_check_features(deciding_t *d) {
     if (!plugin_is_resize(d)) return true;
     const Core__PodSpec *spec = ((Core__Pod *)d->obj)->spec, *old = ((Core__Pod *)d->old)->spec;

@@ -9,6 +9,7 @@
 // decrypts the store, and because a master may need it before it can read the store.
 // Writing it waits for the disk. That happens only for such a step.
 #include "actors/apiserver/startup/startup.h"
+#include "actors/shared/previous/previous.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/fs.h"
 #include "runtime/crypto/keyring_files.h"
@@ -124,7 +125,7 @@ static Keys__MasterState *own_state(actor_t *me) {
         state->problem = arena_strdup(arena, why.text);
     else
         state->keyring = keyring_without_secrets(arena, ring);
-    state->keeps_values = true;
+    previous_complete_master_state(state);
     state->settings = or_empty(state_of(me)->settings);
     state->is_applied = s->feed.is_ready && ca_map_is_current(me) && !is_gateway_behind(me);
     state->secrets_left = map_len(&s->encryption.old) + deleted_upkeep_must_seal(me);

@@ -161,7 +161,7 @@ bool decode_eviction(deciding_t *d) {
         return decide_fail(
             d, status_bad_request(d->arena, "name in URL does not match name in Eviction object"));
     if (!body_validate(d, &body)) return false;
-    if (eviction->deleteoptions && eviction->deleteoptions->n_dryrun) { // a webhook may have set it
+    if (eviction->deleteoptions && eviction->deleteoptions->n_dryrun) {
         request_t *dry = arena_dup(d->arena, d->r, sizeof *dry);
         dry->dry_run = true;
         d->r = dry;

@@ -251,9 +251,6 @@ void config_notes(text_t *out, const topology_t *t) {
     settings_t settings;
     if (settings_load(out->arena, vars_settings(&t->vars), &settings, NULL))
         return; // config_check reports it
-    if (settings.kind && !is_in_use(out->arena, t, settings.file))
-        add_note(out, (config_place_t){settings.file, settings.kind},
-                 "with this key the whole file is ignored; remove the line");
     note_unknown_keys(out, settings.flags_file, settings.in_flags);
     note_overridden(out, t, &settings);
     note_relative_paths(out, t, &settings);

@@ -1,14 +1,12 @@
 #include "actors/machine/record/record_files.h"
 #include "actors/apiserver/http/gateway_actor.h"
 #include "actors/machine/record/data_record.h"
-#include "actors/machine/topology/last_start.h"
 #include "actors/machine/topology/role.h"
 #include "actors/machine/topology/vars.h"
 #include "actors/store/store_actor.h"
 #include "runtime/base/canary.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/hash.h"
-#include <sys/stat.h>
 #include <unistd.h>
 
 const char *record_plain_path(arena_t *arena, const char *path) {
@@ -25,19 +23,6 @@ const char *record_read_text(arena_t *arena, const char *path) {
     return text_str(&text);
 }
 
-// Returns true if an earlier release, which does not know the record, has emptied the data folder
-// and started this node on it again.
-static bool is_superseded(const record_files_t *r) {
-    struct stat recorded, started;
-    last_start_t last;
-    return access(r->copy, F_OK) && !stat(r->path, &recorded) &&
-           !stat(last_start_file(r->arena, r->vars->data), &started) &&
-           started.st_mtime >= recorded.st_mtime &&
-           !last_start_load(r->arena, r->vars->data, &last, NULL) && last.is_of_earlier_release &&
-           r->is.node && streq(r->is.node, or_empty(last.vars.node)) &&
-           !needed_disks_find_missing(r->is.disks);
-}
-
 record_files_t record_files_load(arena_t *arena, const topology_vars_t *vars) {
     record_files_t r = {.arena = arena, .vars = vars, .data = record_plain_path(arena, vars->data)};
     r.path = arena_printf(arena, "%s/" DATA_RECORD_FOLDER "/%.64s-%08x", vars->config,
@@ -49,9 +34,6 @@ record_files_t record_files_load(arena_t *arena, const topology_vars_t *vars) {
         r.is = machine_record_join(arena, r.data, record_read_text(arena, r.path),
                                    record_read_text(arena, r.copy));
     }
-    r.is_superseded = is_superseded(&r);
-    if (r.is_superseded) r.is = (machine_record_t){0};
-    r.exists &= !r.is_superseded;
     return r;
 }
 

@@ -12,7 +12,6 @@ typedef struct {
     const char *path, *copy; // in the configuration folder; in the data folder
     const char *kept;        // has the disks of what a reset has kept, until the next start
     bool exists;             // also if it is empty or cannot be read
-    bool is_superseded;      // the file is there, but counts as missing
     machine_record_t is;
 } record_files_t;
 

@@ -303,7 +303,6 @@ static err_t rebuild(const char *dir, why_t *why) {
 err_t data_record_prepare(const topology_t *t, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     const start_check_t c = look(&arena, &t->vars, t);
-    if (c.record.is_superseded) (void)unlink(c.record.path);
     err_t err = decide(&c, why);
     if (!err) err = check_keys(&c, true, why);
     const char *pki = record_pki_of(&arena, t);

@@ -82,15 +82,6 @@ static err_t rewrite_forms(arena_t *arena, const char *file, node_t *map, why_t 
     return err;
 }
 
-// Earlier releases did not read config.yaml, so a topology, a kubeconfig or a component file may
-// have this name. A line with `kind` must still not turn a protection off.
-static bool is_of_another_sort(const node_t *map) {
-    bool is_component = !streq(or_empty(node_get_str(map, "kind")), "Config");
-    for (const setting_t *s = setting_table; s->key; s++)
-        if (node_get(map, s->key) && (!is_component || s->traits & SETTING_PROTECTS)) return false;
-    return node_get(map, "kind");
-}
-
 err_t settings_load(arena_t *arena, settings_input_t input, settings_t *ret, why_t *why) {
     bool is_new;
     *ret = (settings_t){.arena = arena,
@@ -99,8 +90,6 @@ err_t settings_load(arena_t *arena, settings_input_t input, settings_t *ret, why
     err_t err = read_map(arena, ret->file, &ret->in_file, why);
     if (!err) err = read_flags(arena, input, &ret->in_flags, &is_new, why);
     if (err) return err;
-    if (is_of_another_sort(ret->in_file)) ret->kind = node_get(ret->in_file, "kind");
-    if (ret->kind) ret->in_file = node_new(arena, NODE_MAP);
     err = rewrite_forms(arena, ret->file, ret->in_file, why);
     return err ? err : rewrite_forms(arena, "flags", ret->in_flags, why);
 }

@@ -29,7 +29,6 @@ typedef struct {
     node_t *in_file, *in_flags; // maps, also with unknown keys
     const char *shared_file;    // this and the next are NULL before settings_load_shared
     node_t *in_shared;
-    const node_t *kind; // config.yaml has this key, so it is another sort of file; or NULL
 } settings_t;
 
 // A missing file has no settings. The flags in `input` are laid over the stored ones. In the arena.

@@ -102,8 +102,7 @@ static void ask_about_keys(const store_ops_t *o, arena_t *arena, cluster_status_
     err_t err = client_new(&to, &client, &why);
     if (!err) err = master_keys_ask(client, arena, server, masters_len, &states, &why);
     client_destroy(&client);
-    // An earlier release has no keyring.
-    if (err && (status->api_problem || err == ERR_UNHANDLED)) return;
+    if (err && status->api_problem) return;
     if (!was_read(status, "keys of the masters", err, &why)) return;
     master_keys_find_problems(states, &status->own);
     const Keys__MasterState *own = states->masters[0];
@@ -145,14 +144,13 @@ static void ask_about_volumes(client_t *client, arena_t *arena, cluster_status_t
     status->pods_len = pods.len;
 }
 
-// An API server of release 0.3 lacks these kinds.
 static void ask_about_operations(client_t *client, arena_t *arena, cluster_status_t *status) {
     const kind_t *const kinds[] = {&backup_kind, &volumemove_kind, &restore_kind, &upgrade_kind};
     for (size_t i = 0; i < LENGTH_OF(kinds); i++) {
         admin_list_t all;
         why_t why;
         const err_t err = admin_list(client, arena, kinds[i], NULL, "", &all, &why);
-        if (err != ERR_NOT_FOUND && was_read(status, kinds[i]->plural, err, &why))
+        if (was_read(status, kinds[i]->plural, err, &why))
             operations_status_add(&status->operations, arena, all.at, all.len);
     }
 }

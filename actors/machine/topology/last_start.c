@@ -13,6 +13,7 @@
 #define DETECTED "# nodeIP was detected, and follows the machine.\n"
 #define GIVEN    "# nodeIP was given by --node-ip.\n"
 #define OF_FILE  "# The flag stands for nodeIP in config.yaml.\n"
+// Release 0.4.0 distrusts the record of a folder whose last start lacks this line.
 #define RECORDED "# The file in-use records which cluster this folder belongs to.\n"
 #define HOME     "# nodeIP returns to: "
 #define CHECKSUM "# checksum of the values: "
@@ -71,7 +72,6 @@ err_t last_start_load(arena_t *arena, const char *data, last_start_t *ret, why_t
     if (home) home += strlen(HOME);
     if (home) ret->vars.node_home = arena_strndup(arena, home, strcspn(home, "\n"));
     ret->lacks_origin = !strstr(text, GIVEN) && !strstr(text, DETECTED);
-    ret->is_of_earlier_release = !strstr(text, RECORDED);
     return e;
 }
 
@@ -134,8 +134,7 @@ bool last_start_eq(const last_start_t *a, const last_start_t *b) {
            streq(home_of(a), home_of(b)) &&
            a->vars.node_ip_is_of_file == b->vars.node_ip_is_of_file &&
            !settings_has_new_flags(vars_settings(&a->vars)) &&
-           !settings_has_new_flags(vars_settings(&b->vars)) && a->lacks_origin == b->lacks_origin &&
-           a->is_of_earlier_release == b->is_of_earlier_release;
+           !settings_has_new_flags(vars_settings(&b->vars)) && a->lacks_origin == b->lacks_origin;
 }
 
 void last_start_keep_node_ip(const last_start_t *last, topology_vars_t *vars) {

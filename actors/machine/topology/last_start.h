@@ -21,7 +21,6 @@ typedef struct {
     const char *topology; // an absolute path or "@name"; NULL: nothing was started here yet
     topology_vars_t vars;
     bool lacks_origin; // the file is of an earlier release: vars.node_ip_is_detected is inferred
-    bool is_of_earlier_release; // its writer kept no record of the folder (data_record.h)
 } last_start_t;
 
 const char *last_start_file(arena_t *arena, const char *data);

@@ -4,7 +4,7 @@
 // renewal to every API server, which stores it when a client reads or watches the Lease
 // (actors/apiserver/cluster/leases.h). The holder has two more duties:
 //
-// - It writes the Lease if any server fails the renewal, as a server of an earlier release does.
+// - It writes the Lease if any server fails the renewal.
 // - It monitors the role API_SERVER and renews at once on Up, since a new server has no renewal.
 #pragma once
 #include "runtime/actor/kit.h"

@@ -1,6 +1,7 @@
 #include "actors/shared/operations/upgrade_choice.h"
 #include "actors/shared/problems/problem.h"
 #include "runtime/api/helpers/machines.h"
+#include "runtime/base/release.h"
 
 static int by_turn(const void *left, const void *right) {
     const upgrade_machine_t *a = left, *b = right;
@@ -34,12 +35,6 @@ static err_t check_files(arena_t *arena, const Operations__StepResult *survey, w
                            or_empty(version->architecture));
     }
     return ERR_OK;
-}
-
-static bool skips_a_release(const char *from, const char *to) {
-    char *from_rest, *to_rest;
-    return strtol(from, &from_rest, 10) == strtol(to, &to_rest, 10) && *from_rest && *to_rest &&
-           strtol(to_rest + 1, NULL, 10) - 1 > strtol(from_rest + 1, NULL, 10);
 }
 
 static err_t choose(upgrade_machine_t *m, const Operations__UpgradeMachine *found,
@@ -84,12 +79,8 @@ err_t upgrade_choose(arena_t *arena, const Operations__StepResult *survey, upgra
         upgrade_machine_t *m = &ret->at[i];
         *m = machine_of(arena, survey->machines[i]);
         err = choose(m, survey->machines[i], survey, release, why);
+        if (!err) err = release_check_step(m->name, m->release, release, why);
         if (err) return err;
-        if (survey->n_machines > 1 && skips_a_release(m->release, release))
-            return why_set(why, ERR_CONFLICT,
-                           "%s runs %s. A cluster may run only one release and the next, so "
-                           "upgrade to the releases between first",
-                           m->name, m->release);
         if (m->is_master && m->action == UPGRADE_BY_HAND)
             has_older_master |= !streq(m->release, release);
     }

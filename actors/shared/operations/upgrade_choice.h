@@ -7,7 +7,7 @@
 typedef enum {
     UPGRADE_NOTHING,
     UPGRADE_BY_FILE,
-    UPGRADE_BY_HAND, // a package, a release before 0.3.0, or a witness of that one
+    UPGRADE_BY_HAND, // it was not installed by the single file
     UPGRADE_LATER,   // a worker, while a master must be upgraded by hand
     UPGRADE_AWAY,    // a worker with a problem; it may stay older than the masters
 } upgrade_action_t;

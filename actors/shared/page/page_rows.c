@@ -38,9 +38,9 @@ static void add_faults(text_t *out, const Survey__Report *r, int64_t now_ms) {
 }
 
 static void print_process(text_t *out, const Survey__Report *r, int64_t now_ms) {
-    static const char *const states[] = {"running", "silent", "gone", "unsupported"};
+    static const char *const states[] = {"running", "silent", "gone"};
     json_addf(out, "{'host':'%s','state':'%s'", r->host,
-              (size_t)r->state < LENGTH_OF(states) ? states[r->state] : "unsupported");
+              (size_t)r->state < LENGTH_OF(states) ? states[r->state] : "silent");
     add_actors(out, r);
     add_faults(out, r, now_ms);
     json_addf(out, "}");

@@ -95,9 +95,6 @@ PROBLEM_ROW(STORE_DISK_FULL, "StoreDiskFull", ERROR, "member",
 PROBLEM_ROW(STORE_DISK_STUCK, "StoreDiskStuck", ERROR, "member",
             "disk stuck on {name}: no answer for {value} ms",
             "Check that disk with `dmesg`.")
-PROBLEM_ROW(STORE_ALARM, "StoreAlarm", WARNING, "member",
-            "a member of an earlier release has an alarm",
-            "`sudo troupe store status` shows the state of that member.")
 PROBLEM_ROW(FOREIGN_MASTER, "ForeignMaster", ERROR, "machine",
             "{name} is refused: it belongs to another cluster, {value}",
             "If that lasts for a minute, and this master has the data to keep, type `sudo troupe "

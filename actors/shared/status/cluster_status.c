@@ -124,11 +124,9 @@ bool status_versions(arena_t *arena, const cluster_status_t *status, text_t *out
         awaits_node |= status_awaits_node(status, node);
     }
     const Store__StatusReply *witness = status->nodes_len ? status_witness(status) : NULL;
-    // Members of release 0.3 report no version.
-    if (witness && !(is_empty(witness->version) && is_empty(status->store->version))) {
+    if (witness) {
         cells[2 * rows] = problem_escape(arena, witness->member);
-        cells[2 * rows + 1] =
-            is_empty(witness->version) ? "0.3 or older" : problem_escape(arena, witness->version);
+        cells[2 * rows + 1] = problem_escape(arena, witness->version);
         differ |= !streq(cells[2 * rows++ + 1], cells[3]);
     }
     table_print_cells(cells, rows, 2, NULL, out);
@@ -172,7 +170,7 @@ static void find_idle_servers(const cluster_status_t *s, problems_t *out) {
     }
 }
 
-// A command of release 0.3 has marked such a volume, or its VolumeMove was removed by force.
+// The VolumeMove of such a volume was removed by force.
 static void find_left_moves(const cluster_status_t *s, problems_t *out) {
     for (size_t i = 0; i < s->volumes.len; i++) {
         const covered_volume_t *v = &s->volumes.at[i];

@@ -48,8 +48,7 @@ static rotation_report_t query(rotation_t *r, arena_t *arena, const char *to, co
     request.prepares = prepares;
     if (client_call(r->client, arena, arena_printf(arena, "machines/%s", r->ops.vars.node),
                     &request.base, &keys__machine_keys__descriptor, &reply, &failure))
-        return (rotation_report_t){to, NULL, arena_strdup(arena, failure.message),
-                                   .is_old = failure.err == ERR_UNHANDLED};
+        return (rotation_report_t){to, NULL, arena_strdup(arena, failure.message)};
     return (rotation_report_t){to, reply};
 }
 
@@ -61,8 +60,7 @@ static void query_peers(rotation_t *r, arena_t *arena, const admin_list_t *all,
         if (all->at[i] == machine || !runs_troupe(all->at[i]) || !are_linked(all->at[i], machine))
             continue;
         rotation_report_t report = query(r, arena, name_of(all->at[i]), name_of(machine), false);
-        // A master of an earlier release would drop secondPublicKey when it writes the Machine.
-        if (report.keys || report.is_old || !r->forces) peers[view->peers_len++] = report;
+        if (report.keys || !r->forces) peers[view->peers_len++] = report;
     }
 }
 
@@ -132,7 +130,7 @@ static err_t rotate(rotation_t *r, const char *name, why_t *why) {
 static bool skip_if_off(rotation_t *r, arena_t *arena, const char *name) {
     if (!r->forces) return false;
     const rotation_report_t own = query(r, arena, name, name, false);
-    if (own.keys || own.is_old) return false;
+    if (own.keys) return false;
     printf("%s is not reachable, and keeps its key. If it cannot connect when it returns, type "
            "`troupe join` on it again. Then: sudo troupe rotate machine %s\n",
            name, name);

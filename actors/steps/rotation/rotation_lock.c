@@ -28,14 +28,13 @@ void rotation_lock_renew(rotation_t *r) {
     r->locked_ms = clock_monotonic_ms();
 }
 
-// An API server of release 0.3 lacks the kind.
 static err_t find_holder(rotation_t *r, arena_t *arena, const char **ret_name, why_t *why) {
     admin_list_t all = {0};
     const err_t err = admin_list(r->client, arena, &upgrade_kind, NULL, "", &all, why);
     for (size_t i = 0; !err && i < all.len; i++)
         if (operation_holds_machines((const operation_t *)all.at[i]))
             *ret_name = operation_name(arena, (const operation_t *)all.at[i]);
-    return err == ERR_NOT_FOUND ? ERR_OK : err;
+    return err;
 }
 
 // The Lease comes first, so that no Upgrade begins after the list.

@@ -39,8 +39,7 @@ static const char *wait_for_masters(arena_t *arena, const rotation_view_t *view)
     const char *missing = missing_master(view);
     if (missing)
         return arena_printf(arena,
-                            "master %s is not reachable, or has an earlier release; start it, "
-                            "upgrade it, or remove it from the cluster",
+                            "master %s is not reachable; start it, or remove it from the cluster",
                             missing);
     for (size_t i = 1; !wait && i < states->n_masters; i++)
         wait = wait_for_master(arena, states->masters[0], states->masters[i]);
@@ -77,8 +76,6 @@ rotation_plan_t rotation_plan(arena_t *arena, const rotation_view_t *view) {
 // ---- the key of one machine ---------------------------------------------------------------------
 static const char *wait_for_answer(arena_t *arena, const rotation_report_t *report,
                                    const char *other_way) {
-    if (report->is_old)
-        return arena_printf(arena, "machine %s has an earlier release; upgrade it", report->name);
     return arena_printf(arena, "machine %s is not reachable (%s); start it%s", report->name,
                         report->why_not, other_way);
 }

@@ -32,7 +32,6 @@ typedef struct {
     const char *name;
     const Keys__MachineKeys *keys; // NULL: it has not answered
     const char *why_not;           // the reason for that
-    bool is_old;                   // it runs a release without rotation
 } rotation_report_t;
 
 typedef struct {

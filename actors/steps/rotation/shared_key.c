@@ -32,8 +32,7 @@ static err_t ask(rotation_t *r, arena_t *arena, const Keys__Step *step,
     err_t err =
         admin_ask(r->client, arena, &step->base, &keys__master_states__descriptor, &reply, why);
     *ret_states = reply;
-    if (err != ERR_UNHANDLED) return err;
-    return why_set(why, err, "this master runs an earlier release; restart Troupe first");
+    return err;
 }
 
 static err_t prepare_retiring(rotation_t *r, arena_t *arena, const Keys__Keyring *ring,

@@ -13,9 +13,6 @@ const char *shared_value_find_obstacle(arena_t *arena, const Keys__MasterStates 
     const Keys__MasterState *own = states->masters[0];
     for (size_t i = 0; i < states->n_masters; i++) {
         const Keys__MasterState *m = states->masters[i];
-        if (!m->keeps_values)
-            return arena_printf(arena, "master %s runs an earlier release; upgrade it first",
-                                m->name);
         // A master that lacks a key of Secrets may need this very value.
         const bool has_keyring = m->keyring && keyring_is_reported(arena, own->keyring, m);
         if (!m->keyring || (*m->problem && !has_keyring))
@@ -30,8 +27,8 @@ const char *shared_value_find_obstacle(arena_t *arena, const Keys__MasterStates 
             has_reported |= streq(states->masters[i]->name, *name);
         if (!has_reported)
             return arena_printf(arena,
-                                "master %s is not reachable, or runs an earlier release. Start or "
-                                "upgrade it. If it is switched off, --force goes on without it",
+                                "master %s is not reachable. Start it. If it is switched off, "
+                                "--force goes on without it",
                                 *name);
     }
     return NULL;
@@ -43,8 +40,7 @@ static err_t ask(shared_value_t *v, const Keys__Step *step, const Keys__MasterSt
     const err_t err =
         admin_ask(v->client, v->arena, &step->base, &keys__master_states__descriptor, &reply, why);
     *ret_states = reply;
-    if (err != ERR_UNHANDLED) return err;
-    return why_set(why, err, "this master runs an earlier release; restart Troupe first");
+    return err;
 }
 
 static err_t await_masters(shared_value_t *v, why_t *why) {

@@ -1,7 +1,6 @@
 #include "actors/steps/upgrade/upgrade_check.h"
 #include "actors/machine/admin/token_ops.h"
 #include "actors/machine/check/config_check.h"
-#include "actors/machine/manifests/manifest_folder.h"
 #include "actors/machine/membership/machine_files.h"
 #include "actors/machine/record/data_record.h"
 #include "actors/machine/status/status_query.h"
@@ -10,7 +9,7 @@
 #include "actors/machine/topology/role.h"
 #include "actors/machine/topology/topology_machines.h"
 #include "actors/steps/upgrade/changed_defaults.h"
-#include "runtime/base/fs.h"
+#include "actors/steps/upgrade/installed_release.h"
 #include "runtime/base/version.h"
 #include "runtime/net/https_client.h"
 
@@ -44,7 +43,6 @@ static const char *ask_version(arena_t *arena, const char *address) {
     https_answer_t answer;
     if (https_call(&client, "/version", NULL, &answer, NULL)) return NULL;
     const char *found = strstr(text_str(&answer.body), "+troupe-"), *version = NULL;
-    if (!found) found = strstr(text_str(&answer.body), "+troupe."); // before 0.3.0
     if (found) found += strlen("+troupe-");
     if (found) version = arena_strndup(arena, found, strspn(found, "0123456789."));
     https_answer_done(&answer);
@@ -71,34 +69,13 @@ err_t upgrade_check_worker(const topology_t *t, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
-static bool has_only_comments(char *rest) {
-    for (const char *line; (line = strsep(&rest, "\n"));) {
-        line += strspn(line, " \t\r-");
-        if (*line && *line != '#') return false;
-    }
-    return true;
-}
-
-// Before 0.3.0 an empty manifest removed its objects. Now it is an error, and stops all pruning.
-static void note_empty_manifests(arena_t *arena, const topology_t *t, text_t *warnings) {
-    enum { MANIFEST_BYTES_MAX = 1 << 20 };
-    const char *dir = arena_printf(arena, "%s/" MANIFEST_FOLDER, t->vars.config);
-    manifest_folder_t folder;
-    if (!role_is_in(t, "apiserver") || manifest_folder_read(arena, dir, &folder, NULL)) return;
-    for (size_t i = 0; i < folder.len; i++) {
-        const char *path = arena_printf(arena, "%s/%s", dir, folder.names[i]);
-        CLEANUP(text_done) text_t text = TEXT_HEAP;
-        if (!fs_read(path, MANIFEST_BYTES_MAX, &text, NULL) && has_only_comments(text.at))
-            text_addf(warnings, "%s has no object, so nothing is pruned; delete it\n", path);
-    }
-}
-
 static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t *ret_topology,
                          text_t *warnings, why_t *why) {
     last_start_t last;
     err_t err = last_start_load(arena, vars->data, &last, why);
     if (!err && !last.topology)
         return why_set(why, ERR_NOT_FOUND, "Troupe has not been started on %s", vars->data);
+    if (!err) err = installed_release_check(arena, vars, why);
     if (!err) err = topology_load(arena, last.topology, vars, ret_topology, why);
     if (err) return err;
     config_findings_t found = config_check(arena, ret_topology);
@@ -106,7 +83,6 @@ static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t
         return why_set(why, ERR_INVALID, "it would not start with this configuration:\n%.*s",
                        (int)found.errors.len - 1, found.errors.at);
     text_add(warnings, text_str(&found.warnings));
-    note_empty_manifests(arena, ret_topology, warnings);
     err = data_record_check(ret_topology, why);
     if (!err && ret_topology->machines) err = topology_check_machines(ret_topology, why);
     if (!err) err = cluster_check_node_ip(ret_topology, why);

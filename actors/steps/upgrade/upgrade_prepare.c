@@ -5,18 +5,10 @@
 #include "actors/machine/topology/role.h"
 #include "actors/machine/topology/vars.h"
 #include "actors/steps/backup/backup_file.h"
+#include "actors/steps/upgrade/installed_release.h"
 #include "actors/steps/upgrade/upgrade_check.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/version.h"
-#include "runtime/linux/program.h"
-
-// The file of the running program may have been replaced, but the kernel still has it.
-static bool runs_this_release(arena_t *arena, pid_t pid) {
-    text_t answer = {.arena = arena};
-    const char *const ask[] = {arena_printf(arena, "/proc/%d/exe", pid), "version", nullptr};
-    (void)program_run(ask, nullptr, &answer, nullptr);
-    return has_prefix(text_str(&answer), "troupe " TROUPE_VERSION "\n");
-}
 
 static err_t save_objects(arena_t *arena, const store_ops_t *ops, why_t *why) {
     const char *folder = arena_printf(arena, "%s/" BACKUP_FOLDER, ops->vars.data), *note = "";
@@ -46,7 +38,9 @@ err_t upgrade_prepare(arena_t *arena, const store_ops_t *ops, why_t *why) {
     pid_t pid;
     if (last_start_load(arena, ops->vars.data, &last, nullptr) || !last.topology) return ERR_OK;
     const bool is_running = !lock_holder(vars_pid_file(arena, &ops->vars), &pid, nullptr);
-    if (is_running ? runs_this_release(arena, pid) : !fs_is_missing(mark)) return ERR_OK;
+    if (is_running ? streq(installed_release(arena, &ops->vars), TROUPE_VERSION)
+                   : !fs_is_missing(mark))
+        return ERR_OK;
     const err_t err = prepare_machine(arena, ops, last.topology, is_running, why);
     return err ? why_wrap(why, err, "nothing was changed") : ERR_OK;
 }

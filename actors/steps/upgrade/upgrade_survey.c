@@ -5,7 +5,6 @@
 #include "runtime/api/message/msg.h"
 
 #define RELEASE_MARK "+troupe-"
-#define STEPS_SINCE  "0.3.0"
 
 static err_t read_status(const store_ops_t *o, arena_t *arena, cluster_status_t *ret, why_t *why) {
     err_t err = status_query(o, arena, ret, why);
@@ -78,14 +77,14 @@ static void examine(const store_ops_t *o, arena_t *arena, const Core__Node *node
     m->architecture = info ? info->architecture : NULL;
     m->release = release_of(arena, info ? info->kubeletversion : NULL);
     m->problem = why_not_ready(arena, node);
-    if (m->problem || strverscmp(m->release, STEPS_SINCE) < 0) return;
+    if (m->problem) return;
     const err_t err = upgrade_survey_state(&o->vars, arena, m->name, &state, &why);
     if (err && err != ERR_UNSUPPORTED) m->problem = problem_escape(arena, why.text);
     m->running = state.running;
     m->installed = state.installed;
 }
 
-// One that takes no steps is upgraded by hand, as is one of release 0.3.
+// One that takes no steps is upgraded by hand.
 static void examine_witness(const store_ops_t *o, arena_t *arena, const Store__StatusReply *witness,
                             Operations__UpgradeMachine *m) {
     upgrade_state_t state;

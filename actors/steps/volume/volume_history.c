@@ -96,15 +96,12 @@ void volume_history_begin(arena_t *arena, const char *files, restic_snapshots_t 
     (void)store(arena, files, copy_history_with((copy_history_t){0}, copy_history_last(all)));
 }
 
-// Earlier releases read the line "newest".
 err_t volume_history_mark_fetched(const node_step_t *step, const char *fetched,
                                   restic_snapshots_t all, why_t *why) {
     arena_t *arena = step->arena;
-    const char *folder = volume_step_folder(step, 0), *owner = step->request->volumes[0]->owner;
-    const char *text =
-        arena_printf(arena, "inode %lld\nnewest %lld\nids%s\n", (long long)inode_of(fetched),
-                     (long long)restic_snapshots_newest_ms(all, owner),
-                     ids_up_to(arena, all, INT64_MAX));
+    const char *folder = volume_step_folder(step, 0);
+    const char *text = arena_printf(arena, "inode %lld\nids%s\n", (long long)inode_of(fetched),
+                                    ids_up_to(arena, all, INT64_MAX));
     remove_mark(MARK_OF(arena, VOLUME_OLDER, folder));
     err_t err =
         fs_make_dirs(arena_printf(arena, "%s/" VOLUME_RECORDS, root_of(arena, folder)), 0700, why);

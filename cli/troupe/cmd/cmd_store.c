@@ -5,6 +5,7 @@
 #include "actors/machine/topology/last_start.h"
 #include "actors/machine/topology/store_damage.h"
 #include "actors/store/disk_actor.h"
+#include "actors/shared/status/store_alarms.h"
 #include "cli/troupe/cmd.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/clock.h"
@@ -38,7 +39,10 @@ static void print_member(arena_t *arena, const Store__StatusReply *s) {
     printf("  sync        p50 %.2f ms, p99 %.2f ms\n", (double)s->sync_p50_us / 1000,
            (double)s->sync_p99_us / 1000);
     if (!is_empty(s->no_leader)) printf("  ALARM       %s\n", s->no_leader);
-    for (size_t i = 0; i < s->n_alarms; i++) printf("  ALARM       %s\n", s->alarms[i]);
+    for (size_t i = 0; i < s->n_problems; i++) {
+        const problem_t problem = store_alarms_unpack(s->problems[i]);
+        printf("  ALARM       %s\n", problem_text(arena, &problem));
+    }
 }
 
 // Each member, through the one that this machine reaches; then what the leader knows of all.

@@ -1,5 +1,4 @@
 #include "cli/troupe/operations/upgrade_cluster.h"
-#include "actors/machine/status/status_query.h"
 #include "actors/shared/operations/operation_plan.h"
 #include "actors/shared/operations/upgrade_choice.h"
 #include "actors/shared/operations/upgrade_names.h"
@@ -86,12 +85,8 @@ static void print_by_hand(upgrade_choice_t choice, const upgrade_request_t *requ
     for (size_t i = 0; i < choice.len; i++) {
         const upgrade_machine_t *m = &choice.at[i];
         if (m->action != UPGRADE_BY_HAND) continue;
-        if (m->is_witness && !*m->release)
-            printf("%s must be upgraded by hand: it is a witness of release 0.3 or older.\n",
-                   m->name);
-        else
-            printf("%s must be upgraded by hand: it runs %s, not installed by the single file.\n",
-                   m->name, m->release);
+        printf("%s must be upgraded by hand: it runs %s, not installed by the single file.\n",
+               m->name, m->release);
     }
     printf("Copy %s to each of these. Type there, one machine after the other and masters "
            "first:\n\n"
@@ -155,24 +150,15 @@ static err_t run_alone(operation_follower_t *f, const topology_vars_t *vars, boo
 }
 
 // ---- with an object -----------------------------------------------------------------------------
-// Any master may come to lead the controllers, or to watch a trial. Another one that does not
-// answer is named by the plan.
-static err_t check_masters(const store_ops_t *o, arena_t *arena, why_t *why) {
-    cluster_status_t status;
-    err_t err = status_query(o, arena, &status, why);
-    for (size_t i = 0; !err && i < status.store->n_peers; i++) {
-        const Store__PeerStatus *peer = status.store->peers[i];
-        const Steps__Report *report;
-        if (streq(peer->role, "witness") || !status_member_is_up(status.store, peer)) continue;
-        err = step_client_call((step_client_t){.arena = arena, .vars = &o->vars},
-                               local_volume_step(arena, peer->member, STEPS__STEP__ACTION__STOP),
-                               &report, why);
-        if (err != ERR_UNHANDLED && !streq(peer->member, o->vars.node)) err = ERR_OK;
-    }
-    return err;
+// The master that has the files must be able to run steps.
+static err_t check_own_node(const store_ops_t *o, arena_t *arena, why_t *why) {
+    const Steps__Report *report;
+    return step_client_call((step_client_t){.arena = arena, .vars = &o->vars},
+                            local_volume_step(arena, o->vars.node, STEPS__STEP__ACTION__STOP),
+                            &report, why);
 }
 
-// Returns in *ret an Upgrade that goes on, or NULL. An API server of release 0.3 lacks the kind.
+// Returns in *ret an Upgrade that goes on, or NULL.
 static err_t find_open(const operation_follower_t *f, Operations__Upgrade **ret, why_t *why) {
     admin_list_t all = {0};
     const err_t err = admin_list(f->client, f->arena, &upgrade_kind, NULL, "", &all, why);
@@ -182,7 +168,7 @@ static err_t find_open(const operation_follower_t *f, Operations__Upgrade **ret,
         if (!operation_has_ended(op) && !operation_is_cancelled(op))
             *ret = (Operations__Upgrade *)all.at[i];
     }
-    return err == ERR_NOT_FOUND ? ERR_OK : err;
+    return err;
 }
 
 static err_t follow_open(operation_follower_t *f, Operations__Upgrade *open, why_t *why) {
@@ -207,7 +193,7 @@ static err_t run(operation_follower_t *f, const store_ops_t *o, bool only_checks
     if (!err) err = find_open(f, &open, why);
     if (err) return why_wrap(why, err, "nothing was changed");
     if (open) return follow_open(f, open, why);
-    err = check_masters(o, f->arena, why);
+    err = check_own_node(o, f->arena, why);
     const atomic_bool *is_interrupted = operation_follow_signals();
     if (!err) err = operation_follow_create(f, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;

@@ -1,7 +1,7 @@
 // upgrade_cluster - creates an Upgrade with the files of this master, and prints its progress.
 //
 // The verb runs the same plan by itself for `--check`, and if the cluster cannot: its store refuses
-// writes, or a master is of release 0.3 or has no kubelet. It then waits for no other operation.
+// writes, or this master has no kubelet. It then waits for no other operation.
 #pragma once
 #include "actors/machine/admin/store_ops.h"
 

@@ -22,11 +22,6 @@ static err_t request(volume_verdict_t *v, arena_t *arena, why_t *why) {
     if (!v->verdict.is_whole)
         return why_set(why, ERR_UNAVAILABLE,
                        "claim %s has no current second copy; see `troupe status`", v->claim);
-    if (!verdict_can_compare(&v->verdict))
-        return why_set(why, ERR_UNSUPPORTED,
-                       "a node with a copy of claim %s has an earlier release. The copies are "
-                       "compared after its upgrade",
-                       v->claim);
     verdict_t next = verdict_next(&v->verdict, object_revision(&v->volume->base));
     verdict_request_comparison(&next);
     next.comparison = next.epoch; // a new one ends the primary's back-off

@@ -104,8 +104,6 @@ static bool read_flags(ctl_t *ctl, Api__PodLogs *request) {
             return refuse("invalid --since-time \"%s\": want a time such as 2026-01-31T12:00:00Z",
                           o->since_time),
                    false;
-        int64_t age_s = clock_wall_ms() / 1000 - seconds;
-        request->since_seconds = age_s < 1 ? 1 : age_s;
         request->since_wall_ms = seconds * 1000;
     }
     return true;

@@ -55,7 +55,7 @@ static void set_state(actor_t *me, const report_source_t *source, Survey__Report
     report.state = state;
     page_rows_of_report(ui_feed(me), &report);
     page_rows_of_flows(ui_feed(me), &report);
-    if (state != SURVEY__REPORT__STATE__UNSUPPORTED) ui_set_busy(me);
+    ui_set_busy(me);
 }
 
 static void note_system(void *arg, const char *address, const char *process) {
@@ -156,7 +156,6 @@ static void on_end(actor_t *me, const message_t *msg, const module_failure_t *en
     source->is_relay = false;
     if (!actor_is_known(me, system_of(me, source))) return;
     source->reopen_ms = actor_now_ms(me) + REOPEN_MS;
-    if (end->err == ERR_UNHANDLED) set_state(me, source, SURVEY__REPORT__STATE__UNSUPPORTED);
 }
 
 static void on_down(actor_t *me, const char *address) {

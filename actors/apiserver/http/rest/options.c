@@ -109,9 +109,7 @@ Meta__Status *options_check_watch(arena_t *arena, const rest_call_t *call) {
 // ---- logs ---------------------------------------------------------------------------------------
 enum { SECOND_MS = 1000 };
 
-// "Since" a time is as many seconds ago, rounded up.
-static Meta__Status *read_since_time(arena_t *arena, const rest_call_t *call, const char *text,
-                                     Api__PodLogs *logs) {
+static Meta__Status *read_since_time(arena_t *arena, const char *text, Api__PodLogs *logs) {
     int64_t seconds;
     int32_t nanos;
     if (rfc3339_parse(text, strlen(text), &seconds, &nanos))
@@ -120,9 +118,7 @@ static Meta__Status *read_since_time(arena_t *arena, const rest_call_t *call, co
                                 "parsing time \"%s\" as \"2006-01-02T15:04:05Z07:00\": cannot "
                                 "parse \"%s\" as \"2006\"",
                                 text, text));
-    int64_t age_ms = call->now_wall_ms - seconds * SECOND_MS;
     logs->since_wall_ms = seconds * SECOND_MS;
-    logs->since_seconds = age_ms <= 0 ? 1 : (age_ms + SECOND_MS - 1) / SECOND_MS;
     return NULL;
 }
 
@@ -147,7 +143,7 @@ Meta__Status *options_read_log(arena_t *arena, const rest_call_t *call, Api__Pod
     else if (has_since && logs->since_seconds < 1)
         field_invalid_int(&errors, "sinceSeconds", logs->since_seconds, "must be greater than 0");
     if (errors.len) return status_invalid(arena, "", "PodLogOptions", logs->pod, &errors);
-    return *since_time ? read_since_time(arena, call, since_time, logs) : NULL;
+    return *since_time ? read_since_time(arena, since_time, logs) : NULL;
 }
 
 // ---- port-forward -------------------------------------------------------------------------------

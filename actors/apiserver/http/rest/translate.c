@@ -243,14 +243,6 @@ static Meta__Status *make_proxy(arena_t *arena, const rest_route_t *route, trans
                  : status_bad_request(arena, "the name of a node, a pod or a service is missing");
 }
 
-// The options of the deletion stand in the body, and a dry run may be one of them. An API server of
-// an older release does not read it there.
-static bool is_dry_eviction(const kind_t *body, const ProtobufCMessage *obj) {
-    if (body != &eviction_kind) return false;
-    const Meta__DeleteOptions *options = ((const Policy__Eviction *)obj)->deleteoptions;
-    return options && options->n_dryrun;
-}
-
 static Meta__Status *make_create(arena_t *arena, const rest_route_t *route, const rest_call_t *call,
                                  const kind_t *body, translated_t *out) {
     Api__Create *create = MSG_NEW(arena, Api__Create, api__create__descriptor);
@@ -260,7 +252,7 @@ static Meta__Status *make_create(arena_t *arena, const rest_route_t *route, cons
     assert(obj); // it was read
     create->resource = translate_resource(arena, route);
     create->object = packed(arena, obj);
-    create->dry_run = *query(call, "dryRun") != 0 || is_dry_eviction(body, obj);
+    create->dry_run = *query(call, "dryRun") != 0;
     create->field_manager = apply_manager(arena, call);
     create->sent = sent_options(arena, call, true);
     out->message = &create->base;
@@ -457,7 +449,7 @@ static Meta__Status *make_delete(arena_t *arena, const rest_route_t *route, cons
     return status;
 }
 
-// An older API server refuses this token. It would ignore a new field, and delete newer objects.
+// The revision travels as a continue token without a key.
 static Meta__Status *set_exact(arena_t *arena, const rest_call_t *call,
                                Api__DeleteCollection *sweep) {
     int64_t revision = 0;

@@ -8,14 +8,11 @@
 
 enum {
     WATCH_TIMEOUT_S = 1800, // for a watch that does not name one
-    // The headers go out with the API server's first message. An API server of an earlier release
-    // sends none until there is an event, and the client must not wait that long.
-    WATCH_HEADERS_MS = 5000,
     WATCH_LAST_MARK_S = 2,       // before the end of a watch: where the next one can begin
     WATCH_LINGER_MS = 10 * 1000, // for a client to close its WebSocket, once it has all events
 };
 
-enum { TIMER_END, TIMER_HEADERS, TIMER_LAST_MARK, TIMER_LINGER };
+enum { TIMER_END, TIMER_LAST_MARK, TIMER_LINGER };
 
 typedef struct {
     bool is_counted; // among the streams of its user
@@ -68,6 +65,7 @@ static void open_stream(actor_t *me, gateway_request_t *r) {
     if (count_stream(me, r)) gateway_open(me, r, r->translated.message);
 }
 
+// The headers go out with the first message of the API server, which has then allowed the request.
 static void send_headers(actor_t *me, gateway_request_t *r) {
     if (stream_of(r)->has_headers) return;
     stream_of(r)->has_headers = true;
@@ -146,7 +144,6 @@ static void start_watch(actor_t *me, gateway_request_t *r) {
     if (!stream_of(r)->is_counted) return;
     int64_t seconds = watch->timeout_s > 0 ? watch->timeout_s : WATCH_TIMEOUT_S;
     gateway_timer(me, r, TIMER_END, number_duration_ms(seconds));
-    gateway_timer(me, r, TIMER_HEADERS, WATCH_HEADERS_MS);
     stream_of(r)->revision = watch->from_revision;
     if (watch->wants_bookmarks && seconds > WATCH_LAST_MARK_S)
         gateway_timer(me, r, TIMER_LAST_MARK, (seconds - WATCH_LAST_MARK_S) * 1000);

@@ -69,13 +69,11 @@ const servesApi = row => row.state === 'running' && row.actors.some(actor => act
 function notice({ tables }) {
     const { recording } = history;
     const processes = [...tables.process];
-    const old = processes.filter(([, row]) => row.state === 'unsupported').map(([name]) => name);
     if (connection === 'refused') return ['bad', 'The token is wrong or missing. Open the address that troupectl ui has printed.'];
     if (connection === 'lost') return ['bad', 'The connection to troupectl ui is lost. Trying again…'];
     if (recording?.broken) return ['bad', `Simulation of seed ${recording.seed}, which has failed: ${recording.broken}`];
     if (recording) return ['', `Simulation of seed ${recording.seed}${recording.broken === '' ? ', which has passed' : ''}.`];
     if (choices.at !== null) return ['', 'This is the past. The button Live returns to the present.'];
-    if (old.length) return ['waits', `These processes run an older release, and send no reports: ${old.slice(0, 5).join(', ')}`];
     if (processes.length && !processes.some(([, row]) => servesApi(row))) return ['bad', 'No master is reachable. This is the last known state. Trying again…'];
     return undefined;
 }

@@ -15,7 +15,7 @@
  *
  * @typedef {object} ProcessRow
  * @property {string} host
- * @property {'running' | 'silent' | 'gone' | 'unsupported'} state
+ * @property {'running' | 'silent' | 'gone'} state
  * @property {ActorRow[]} actors
  * @property {{role: string, count: number}[]} groups roles with too many actors to list
  * @property {FaultRow[]} faults

@@ -319,10 +319,11 @@ static void check_host_ips(field_errors_t *e, const path_t *path, const Core__Po
         check_ip(e, PATH_AT(path, i), status->hostips[i]->ip);
 }
 
-// The kubelet of an earlier release ignores spec.resources. It reports the class of the containers
-// when it starts the pod. The status must keep that class, because it names the pod's cgroup.
+// A static pod runs in the class of its containers (pod_level.h). Its mirror must take that class
+// when the pod starts, because it names the pod's cgroup.
 static bool starts_without_pod_level(const Core__Pod *pod, const Core__PodStatus *was) {
-    return spec_of(pod)->resources && !was->starttime &&
+    return object_annotation(&pod->base, ANNOTATION_MIRROR) && spec_of(pod)->resources &&
+           !was->starttime &&
            streq(or_empty(status_of(pod)->qosclass), pod_containers_qos_class(spec_of(pod)));
 }
 

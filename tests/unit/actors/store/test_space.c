@@ -108,8 +108,8 @@ static bool has_alarm(world_t *w, const char *words) {
     cr_assert_eq(sim_ask(w->sim, "test/a", "store/m1", &request.base, ASK_MS, &w->arena,
                          &store__status_reply__descriptor, (void **)&reply, &w->why),
                  ERR_OK);
-    for (size_t i = 0; i < reply->n_alarms; i++)
-        if (strstr(reply->alarms[i], words)) return true;
+    for (size_t i = 0; i < reply->n_problems; i++)
+        if (strstr(reply->problems[i]->message, words)) return true;
     return false;
 }
 

@@ -68,12 +68,11 @@ Test(keyring_values, changes_at_the_same_time_end_in_one_keyring)
     cr_expect_str_eq(keyring_values_get(both, "a"), "2");
 }
 
-Test(keyring_values, a_report_has_no_text_and_an_earlier_release_does_not_differ)
+Test(keyring_values, a_report_has_the_versions_of_the_values_and_no_text)
 {
     const Keys__Keyring *old = set(&empty, "a", "plum", "m1", 1);
     const Keys__Keyring *ring = set(old, "a", "plum", "m1", 2);
     Keys__MasterState state = KEYS__MASTER_STATE__INIT;
-    state.keeps_values = true;
     state.keyring = keyring_without_secrets(&arena, ring);
     const bytes_t packed = msg_pack(&arena, &state.base);
     cr_expect_null(memmem(packed.at, packed.len, "plum", 4));
@@ -82,7 +81,4 @@ Test(keyring_values, a_report_has_no_text_and_an_earlier_release_does_not_differ
     cr_expect(!keyring_is_reported(&arena, old, &state));
     state.keyring->n_values = 0;
     cr_expect(!keyring_is_reported(&arena, ring, &state));
-    state.keeps_values = false;
-    cr_expect(keyring_is_reported(&arena, ring, &state));
-    cr_expect(!keyring_is_reported(&arena, add_key(ring, 9), &state));
 }

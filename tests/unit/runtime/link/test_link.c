@@ -981,8 +981,7 @@ Test(link, who_comes_between_a_hello_and_its_answer_is_told)
     ASSERT_NO_LEAKS();
 }
 
-Test(link, a_program_that_speaks_another_format_is_refused_by_name)
-{
+static void assert_program_is_refused(uint32_t format, const char *version, const char *reason) {
     CLEANUP(remove_folder) char *folder = make_folder();
     CLEANUP(free_charp) char *endpoint = str_printf("ipc://%s/a.sock", folder);
     void *context = zmq_ctx_new(), *router = open_router(context, endpoint);
@@ -996,11 +995,11 @@ Test(link, a_program_that_speaks_another_format_is_refused_by_name)
     for (int i = 0; i < 2; i++) { // the bulk lane is not read before the other one
         Actor__Hello hello = *hellos[i];
         cr_assert_eq(hello.format, WIRE_FORMAT);
-        hello.format = WIRE_FORMAT + 1;
-        hello.version = (char *)"9.9";
+        hello.format = format;
+        hello.version = (char *)version;
         say_hello(router, &frames[i], &hello);
     }
-    assert_log_says(log, "its program (9.9) speaks format 2 of the wire");
+    assert_log_says(log, reason);
     arena_done(&arena);
     end(&b);
     zmq_close(router);
@@ -1008,6 +1007,16 @@ Test(link, a_program_that_speaks_another_format_is_refused_by_name)
     remove_folder(&folder);
     free_charp(&endpoint);
     ASSERT_NO_LEAKS();
+}
+
+Test(link, a_program_that_speaks_another_format_is_refused_by_name)
+{
+    assert_program_is_refused(WIRE_FORMAT + 1, "9.9", "its program (9.9) speaks format 2 of the wire");
+}
+
+Test(link, a_machine_from_before_the_previous_release_is_refused_with_the_way_to_upgrade)
+{
+    assert_program_is_refused(WIRE_FORMAT, "0.3.0", "upgrade through 0.4.0");
 }
 
 // Within 10 s: the two sides find it out one after the other.

@@ -1,4 +1,4 @@
-// The admission plugins that depend on a node: pod_node and older_masters.
+// The admission plugins that depend on the node of a pod.
 #include "support/api_rig.h"
 #include "support/leaks.h"
 
@@ -68,34 +68,6 @@ Test(pod_node, a_pod_is_not_resized_beyond_its_node)
                                   "resources: cpu, requested: 2000, allocatable: 1500");
     set_status(rig, "{\"allocatable\":{\"cpu\":\"2\"}}");
     cr_expect_str_eq(resize(rig), "CONFIGURED");
-    rig_destroy(&rig);
-    ASSERT_NO_LEAKS();
-}
-
-Test(older_masters, new_fields_wait_for_the_last_master)
-{
-    api_rig_t *rig = rig_with_node();
-    const char *answer = rig_create(
-        rig, "{kind: Machine, apiVersion: cluster.troupe.io/v1, metadata: {name: m}, spec: {role: "
-             "master, "
-             "address: 192.0.2.1, publicKey: aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa}}");
-    cr_assert_str_eq(answer, "CREATED", "%s", answer);
-    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.33.0+troupe-0.1.0\"}}");
-    cr_expect_str_eq(rig_create(rig, POD("a", "")), "CREATED");
-    cr_expect_str_eq(rig_create(rig, POD("b", "hostnameOverride: x, ")),
-                     "pods \"b\" is forbidden: hostnameOverride needs Troupe 0.2.0 on all masters, "
-                     "and master m has an earlier release; upgrade it");
-    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0+troupe-0.2.0\"}}");
-    cr_expect_str_eq(rig_create(rig, POD("b", "hostnameOverride: x, ")), "CREATED");
-    static const char demanding[] =
-        "{kind: Experiment, apiVersion: chaos.troupe.io/v1, metadata: {name: e}, spec: {duration: "
-        "1s, "
-        "steadyState: [{type: HTTP, address: 'http://192.0.2.1/', maxGap: 1s}]}}";
-    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0+troupe-0.3.0.g1a2b3c4d\"}}");
-    answer = rig_create(rig, demanding);
-    cr_expect(strstr(answer, "maxGap needs Troupe 0.4.0 on all masters"), "%s", answer);
-    set_status(rig, "{\"nodeInfo\":{\"kubeletVersion\":\"v1.36.0+troupe-0.4.0.g1a2b3c4d\"}}");
-    cr_expect_str_eq(rig_create(rig, demanding), "CREATED");
     rig_destroy(&rig);
     ASSERT_NO_LEAKS();
 }

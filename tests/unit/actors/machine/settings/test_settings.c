@@ -217,8 +217,7 @@ Test(settings, an_unknown_key_stops_the_start_and_an_unknown_file_does_not)
     put("config.yaml", "maxPods: 7");
     cr_expect_eq(config_check_start(t.file, &t.vars, 0, NULL), ERR_OK);
     put("config.yaml", "kind: KubeletConfiguration\nmaxPods: 7");
-    cr_expect_eq(kubelet("")->pods_max, 0);
-    expect_has(check("").notes, "kind: with this key the whole file is ignored");
+    expect_has(check("").errors, "config.yaml:1: kind: unknown key");
 }
 
 Test(settings, a_small_size_without_a_unit_gets_a_note_and_is_accepted)

@@ -50,7 +50,7 @@ Test(last_start, no_damaged_byte_changes_a_value_unnoticed)
             cr_assert(strstr(why.text, "sudo troupe accept loss "), "byte %zu: %s", i, why.text);
             continue;
         }
-        loaded.lacks_origin = loaded.is_of_earlier_release = false; // comments decide these three
+        loaded.lacks_origin = false; // comments decide these two
         loaded.vars.node_ip_is_detected = false;
         cr_assert(last_start_eq(&saved, &loaded), "byte %zu", i);
     }

@@ -65,8 +65,13 @@ Test(upgrade_plan, workers_wait_for_a_master_with_packages)
     cr_assert(!choose(survey) && has(1, "a", UPGRADE_LATER));
     master->release = "0.4.0";
     cr_assert(!choose(survey) && has(1, "a", UPGRADE_BY_FILE));
-    master->release = "0.2.0";
-    cr_assert_eq(choose(survey), ERR_CONFLICT, "0.3.0 is missing");
+}
+
+Test(upgrade_plan, no_machine_may_skip_a_release_also_not_an_only_one)
+{
+    Operations__StepResult *survey = survey_of(AMD);
+    add(survey, "m1", OLD, OLD)->release = "0.2.0";
+    cr_assert_eq(choose(survey), ERR_CONFLICT);
 }
 
 Test(upgrade_plan, a_file_that_was_never_installed_has_no_way_back_after_a_reboot)

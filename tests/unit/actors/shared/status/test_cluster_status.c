@@ -236,9 +236,7 @@ Test(cluster_status, the_version_of_the_witness_is_compared_too)
 {
     static const char *const rows[][3] = {// the masters' version, the witness's, its row
                                           {"0.4.0", "0.4.0", NULL},
-                                          {"0.4.0", "0.3.9", "m3     0.3.9\n"},
-                                          {"0.4.0", "", "m3     0.3 or older\n"},
-                                          {"", "", NULL}};
+                                          {"0.4.0", "0.3.9", "m3     0.3.9\n"}};
     Core__NodeSystemInfo info = {.kubeletversion = "v1.36.0+troupe-0.4.0"};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         const Store__StatusReply witness = {.member = "m3",
@@ -352,21 +350,7 @@ Test(cluster_status, a_change_of_members_that_waits_is_named)
     ASSERT_NO_LEAKS();
 }
 
-Test(cluster_status, an_alarm_of_an_earlier_release_is_named_with_its_member)
-{
-    CLEANUP(arena_done) arena_t arena = {0};
-    status_scene_t s;
-    const char *alarms[] = {"disk full: writes are refused", "The store of m1 is damaged: x. Act."};
-    scene_open(&s);
-    s.store.member = "m1";
-    s.store.alarms = alarms;
-    s.store.n_alarms = LENGTH_OF(alarms);
-    cr_expect_str_eq(ids_of(&arena, &s.status), "StoreAlarm/m1 StoreDamaged/m1 ");
-    expect_advice(&s, "\nThe store of m1 is damaged: x. Act.\nWarning on member m1: disk full: "
-                      "writes are refused.");
-}
-
-Test(cluster_status, an_alarm_of_two_members_stands_once_and_earlier_releases_can_read_it)
+Test(cluster_status, an_alarm_of_two_members_stands_once)
 {
     CLEANUP(arena_done) arena_t arena = {0};
     status_scene_t s;
@@ -382,7 +366,6 @@ Test(cluster_status, an_alarm_of_two_members_stands_once_and_earlier_releases_ca
         (member_links_t){.others = &(const Store__StatusReply *){&other}, .others_len = 1};
     cr_expect_str_eq(ids_of(&arena, &s.status), "StoreDiskFull/m2 StoreDamaged/m1 ");
     expect_advice(&s, "\ndisk full on m2: details. Make room there.\n");
-    cr_expect_str_eq(other.alarms[0], "disk full on m2: details. Make room there.");
     cr_expect(store_alarms_report_damage(&s.store) && !store_alarms_report_damage(&other));
 }
 

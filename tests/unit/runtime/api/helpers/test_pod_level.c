@@ -126,26 +126,25 @@ Test(pod_level, an_update_adds_no_defaults_to_a_stored_pod)
     ASSERT_NO_LEAKS();
 }
 
-Test(pod_level, an_older_kubelet_may_report_its_class_until_the_pod_has_started)
+Test(pod_level, only_a_mirror_pod_may_take_the_class_of_its_containers_before_it_starts)
 {
-    static const char pod[] = POD(SPEC("limits: {cpu: 1, memory: 1Gi}", ""));
-    static const valid_row_t rows[] = {
-        {"{\"status\":{\"qosClass\":\"BestEffort\"}}", ""},
-        {"{\"status\":{\"qosClass\":\"Burstable\"}}",
-         "status.qosClass: Invalid value: \"Burstable\": field is immutable"},
-    };
-    valid_check_update(pod, rows, LENGTH_OF(rows), true);
-    arena_t arena = {0};
-    Core__Pod *old = (Core__Pod *)valid_object(&arena, pod);
-    pod_kind.prepare_create(&arena, &old->base);
-    old->metadata->resourceversion = "7";
-    old->status->starttime = time_new(&arena, 1000);
-    Core__Pod *next = msg_dup(&arena, &old->base);
-    next->status->qosclass = "BestEffort";
-    field_errors_t errors = {.arena = &arena};
-    pod_kind.validate_status(&next->base, &old->base, &errors);
-    cr_expect_eq(errors.len, 1);
-    arena_done(&arena);
+    for (int i = 0; i < 4; i++) {
+        const bool is_mirror = i & 1, has_started = i & 2;
+        CLEANUP(arena_done) arena_t arena = {0};
+        Core__Pod *old =
+            (Core__Pod *)valid_object(&arena, POD(SPEC("limits: {cpu: 1, memory: 1Gi}", "")));
+        pod_kind.prepare_create(&arena, &old->base);
+        old->metadata->resourceversion = "7";
+        old->spec->nodename = "n";
+        if (is_mirror)
+            object_set_annotation(&arena, &old->base, "kubernetes.io/config.mirror", "a");
+        if (has_started) old->status->starttime = time_new(&arena, 1000);
+        Core__Pod *next = msg_dup(&arena, &old->base);
+        next->status->qosclass = "BestEffort";
+        field_errors_t errors = {.arena = &arena};
+        pod_kind.validate_status(&next->base, &old->base, &errors);
+        cr_expect_eq(errors.len, !is_mirror || has_started, "case %d", i);
+    }
     ASSERT_NO_LEAKS();
 }
 

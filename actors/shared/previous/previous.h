@@ -1,0 +1,14 @@
+// previous - fills the fields that only release 0.4.0 reads, for a rolling upgrade from it.
+//
+// This folder goes with the release after 0.5.0, together with these fields and Hello.knows_parts.
+// Nothing in it opens stored data.
+#pragma once
+#include "actors/shared/problems/problem.h"
+#include "troupe/keys.pb-c.h"
+#include "troupe/store.pb-c.h"
+
+// Adds a line to `alarms` for each problem. 0.4.0 decides by these lines alone whether the store of
+// a peer is sound.
+void previous_add_alarms(const problems_t *problems, Store__StatusReply *reply);
+// Sets `keeps_values`. Without it, 0.4.0 refuses to change a setting that the masters share.
+void previous_complete_master_state(Keys__MasterState *state);
