@@ -64,9 +64,6 @@ static const cmd_t commands[] = {
     {"simulate", "simulate a cluster under random faults", cmd_simulate},
     {"version", "print the version", cmd_version},
 
-    {"api-address", NULL, cmd_api_address},
-    {"network", NULL, cmd_network},
-    {"timeouts", NULL, cmd_timeouts},
     {"actor-process", NULL, cmd_actor_process},
     {PROXY_LOAD_VERB, NULL, cmd_load_services},
     {KUBELET_STATE_VERB, NULL, cmd_node_state},
@@ -137,7 +134,7 @@ static err_t check_not_in_dev(int argc, char **argv, why_t *why) {
     static const char need_none[] = " --version actor-process dev keys simulate version " PROXY_LOAD_VERB
                                     " " KUBELET_STATE_VERB " " KUBELET_UPGRADE_VERB " "
                                     KUBELET_STEP_VERB " ";
-    static const char follow_socket[] = " api-address config draw metrics network status timeouts top ";
+    static const char follow_socket[] = " config draw metrics status top ";
     CLEANUP(arena_done) arena_t arena = {0};
     const char *verb = arena_printf(&arena, " %s ", argv[1]), *socket = getenv("TROUPE_SOCKET");
     if (strstr(need_none, verb) || names_its_cluster(argc, argv)) return ERR_OK;

@@ -4,7 +4,7 @@
 // which may change while it runs, so actors read it at each use. An option in a component file
 // wins.
 //
-//     troupe timeouts ─► ConfigMap ─► machines/NODE ─► CONFIG/machines/timeouts ─► each process
+//     troupe config ─► ConfigMap ─► machines/NODE ─► CONFIG/machines/timeouts ─► each process
 //
 // The file is there because links and the store start before the API answers. With `standard`,
 // machines that have paused get more time (actors/shared/liveness/allowances.h).

@@ -64,7 +64,7 @@ ctl taint node master-1 node-role.kubernetes.io/control-plane- > /dev/null
 ctl run web --image=nginx --replicas=3 > /dev/null && ctl rollout status deployment/web --timeout=60s > /dev/null
 idle "control plane + agent, 3 pods" "$(pids_of "troupe (up|actor-process|keeper|run) .*--data $WORK/m1/data|troupe up .*$WORK/m1")" 54
 idle "  containerd and shims" "$(pids_of "containerd.*$WORK/m1")"
-troupe m1 network --run-dir "$WORK/m1/run" services=nftables podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 > /dev/null
+troupe m1 config set --run-dir "$WORK/m1/run" services=nftables podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 > /dev/null
 ctl expose deployment web --type=LoadBalancer --port=81 --target-port=80 > /dev/null
 ctl create -f - > /dev/null << Y
 {kind: Ingress, apiVersion: networking.k8s.io/v1, metadata: {name: web}, spec: {defaultBackend: {service: {name: web, port: {number: 81}}}}}

@@ -39,7 +39,7 @@ measure() { # COMMAND…: sets start_ms, change_ms and pid
     change_ms=$(on w1 "$probe" change 10.96.1.1 "$IP" "$WORK")
 }
 for mode in "${modes[@]}"; do
-    cluster m1 network "services=$mode" > /dev/null
+    cluster m1 config set "services=$mode" > /dev/null
     measure "$BIN/troupe" up -d --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --config-dir "$WORK/w1/config" --node w1 --node-ip "${IP_OF[w1]}"
     own=("$start_ms" "$change_ms")
     stop_troupe

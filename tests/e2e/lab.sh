@@ -226,8 +226,9 @@ lab_m1_up() {
 }
 
 cluster() { # HOST VERB…: init, join and others with the folders of the host
-    local h=$1 verb=$2; shift 2
-    troupe "$h" "$verb" --data "$WORK/$h/data" --run-dir "$WORK/$h/run" --config-dir "$WORK/$h/config" --node "$h" --node-ip "${IP_OF[$h]}" "$@"
+    local h=$1 verb=$2 node=(); shift 2
+    [[ ! $verb =~ ^(up|run|init|join|restore|recover)$ ]] || node=(--node "$h" --node-ip "${IP_OF[$h]}")
+    troupe "$h" "$verb" --data "$WORK/$h/data" --run-dir "$WORK/$h/run" --config-dir "$WORK/$h/config" "${node[@]}" "$@"
 }
 # shellcheck disable=SC2016
 accept_words() { grep -oE 'troupe accept [a-z]+( /[^ `;]*)?' | head -n 1 | cut -d ' ' -f 2-; } # of the advice that it reads

@@ -65,7 +65,7 @@ masters_join() {
     done
     CTL_HOST=m1
     await 30 ready_are ${#HOSTS[@]} || exit 1
-    cluster m1 user admin --node master-1 > "$WORK/admin.cluster"
+    cluster m1 user admin > "$WORK/admin.cluster"
     client() { from_lan "$BIN/troupectl" --config "$WORK/admin.cluster" "$@"; }
 }
 

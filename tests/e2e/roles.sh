@@ -24,7 +24,7 @@ check_all_roles() { # ROLE…
 
 # ---- roles that a rolling update does not need: each gets a request that only it can answer -----------------
 gateway_works() { # HOST
-    [ -s "$WORK/$1/admin.pem" ] || troupe "$1" kubeconfig --data "$WORK/$1/data" --node-ip "${IP_OF[$1]}" |
+    [ -s "$WORK/$1/admin.pem" ] || troupe "$1" kubeconfig --data "$WORK/$1/data" |
         sed -nE 's/.*client-(certificate|key)-data: //p' | base64 -d > "$WORK/$1/admin.pem"
     from_lan curl -fsS --max-time 3 --cacert "$WORK/$1/data/pki/ca.crt" --cert "$WORK/$1/admin.pem" -o /dev/null \
         "https://${IP_OF[$1]}:6443/api/v1/namespaces/default"

@@ -30,7 +30,7 @@ segments_new() { # m1 and w1 form a cluster. w2 has not joined yet.
 }
 segments_start() { read -ra JOIN < <(cluster m1 init | join_line); segments_join w1; }
 segments_join() { check "$1 joins" cluster "$1" join "${JOIN[@]}"; } # HOST
-set_network() { check "troupe network $*" troupe m1 network --run-dir "$WORK/m1/run" "$@"; } # KEY=VALUE…
+set_network() { check "troupe config set $*" troupe m1 config set --run-dir "$WORK/m1/run" "$@"; } # KEY=VALUE…
 down() { troupe "$1" down --run-dir "$WORK/$1/run"; } # HOST
 
 # wireguard-go provides the devices if the kernel cannot.

@@ -64,7 +64,7 @@ check "no node reports a problem of the tunnel" prints_no_line 'PodsUnreachable|
 
 # ---- the other features that need the kernel ------------------------------------------------------------------------
 vm "ip address add 2001:db8::1/64 dev up0 nodad; ip -n router address add 2001:db8::2/64 dev outside nodad"
-check "nftables, dual stack and a range of load balancers are turned on" vm "troupe network --run-dir /run/m1 services=nftables \
+check "nftables, dual stack and a range of load balancers are turned on" vm "troupe config set --run-dir /run/m1 services=nftables \
     podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 loadBalancer=192.0.2.50,2001:db8::50"
 vm_needs "the node has an IPv6 range" vm_until 'grep -r fd00:10:244 /srv/m1/data/cni'
 vm "$CTL create -f - << 'END'

@@ -31,7 +31,7 @@ enum { CONNECT_MS = 1500, TIMEOUT_S = 30 };
     }
 
 const option_t store_online_options[] = {
-    VARS_FOLDER_OPTIONS(store_ops_t, vars),
+    VARS_NAME_OPTIONS(store_ops_t, vars),
     {"socket", 0, OPTION_STRING, offsetof(store_ops_t, socket), "PATH",
      "command socket of a process with a store member [those in the run folder]"},
     {"timeout", 0, OPTION_COUNT, offsetof(store_ops_t, timeout_s), "SECONDS", "of each call [30]"},
@@ -48,12 +48,12 @@ const option_t store_online_options[] = {
      "N",                        \
      "added to the revision where that is ahead of the clock [1000000000]"}
 const option_t store_offline_options[] = {
-    VARS_ROWS(store_ops_t, vars, VARS_NODE_HELP, NULL),
+    VARS_NAME_OPTIONS(store_ops_t, vars),
     REVISION_GAP,
     ASKED,
 };
 const option_t store_restore_options[] = {
-    VARS_ROWS(store_ops_t, vars, VARS_NODE_HELP, NULL),
+    VARS_NAME_OPTIONS(store_ops_t, vars),
     REVISION_GAP,
     {"set-aside", 0, OPTION_FLAG, offsetof(store_ops_t, set_aside), NULL,
      "restore: keep the present store as DATA/store.before-TIME"},

@@ -5,19 +5,19 @@
 
 // Each macro gives rows of an option table whose struct holds a topology_vars_t called `member`.
 // clang-format off
-#define VARS_ROWS(type, member, node_help, node_ip_help)                                           \
+#define VARS_FOLDER_OPTIONS(type, member)                                                          \
     {"data", 0, OPTION_STRING, offsetof(type, member.data), "DIR", "data folder [/var/lib/troupe]"}, \
     {"run-dir", 0, OPTION_STRING, offsetof(type, member.run), "DIR", "sockets, pid file [/run/troupe]"}, \
-    {"config-dir", 0, OPTION_STRING, offsetof(type, member.config), "DIR", "configuration files [/etc/troupe]"}, \
-    {"node", 0, OPTION_STRING, offsetof(type, member.node), "NAME", node_help},                    \
-    {"node-ip", 0, OPTION_STRING, offsetof(type, member.node_ip), "IP", node_ip_help}
-#define VARS_NODE_HELP "this node's name [as before, else host name]"
-
-// For most verbs. They accept --node and --node-ip, as earlier releases did, and do not show them.
-#define VARS_FOLDER_OPTIONS(type, member) VARS_ROWS(type, member, NULL, NULL)
-// For verbs that may work on a data folder without a last start.
+    {"config-dir", 0, OPTION_STRING, offsetof(type, member.config), "DIR", "configuration files [/etc/troupe]"}
+// For verbs that may work on a data folder without a last start: with its name, and its address.
+#define VARS_NAME_OPTIONS(type, member)                                                            \
+    VARS_FOLDER_OPTIONS(type, member),                                                             \
+    {"node", 0, OPTION_STRING, offsetof(type, member.node), "NAME",                                \
+     "this node's name [as before, else host name]"}
 #define VARS_NODE_OPTIONS(type, member)                                                            \
-    VARS_ROWS(type, member, VARS_NODE_HELP, "this node's address, or auto [detected, and followed]")
+    VARS_NAME_OPTIONS(type, member),                                                               \
+    {"node-ip", 0, OPTION_STRING, offsetof(type, member.node_ip), "IP",                            \
+     "this node's address, or auto [detected, and followed]"}
 // For verbs that start a machine: also the flags of settings.h.
 #define VARS_OPTIONS(type, member)                                                                 \
     VARS_NODE_OPTIONS(type, member),                                                               \

@@ -122,7 +122,7 @@ static err_t set(arena_t *arena, config_options_t *o, why_t *why) {
             !has_prefix(o->words[i], CLUSTER_KEY_ADDRESS "="))
             puts(o->words[i]);
     if (change.timeouts) cluster_values_print_timeouts(arena, &old, &now);
-    if (change.address) cluster_values_print_address(arena, &o->vars, &now, true);
+    if (change.address) cluster_values_print_address(arena, &o->vars, &now);
     return ERR_OK;
 }
 

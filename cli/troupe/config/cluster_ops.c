@@ -112,12 +112,12 @@ void cluster_values_print_timeouts(arena_t *arena, const cluster_values_t *old,
 }
 
 void cluster_values_print_address(arena_t *arena, const topology_vars_t *vars,
-                                  const cluster_values_t *now, bool was_set) {
+                                  const cluster_values_t *now) {
     if (*now->address.host)
         printf("The API is at https://%s, %s.\n", token_address(arena, vars, now->address.host),
                now->address.is_virtual ? "held by the leading master"
                                        : "which must lead to the masters");
     else
         puts("The API has no address of its own; clients use that of one master.");
-    if (was_set) puts("Type the same line on the other masters, for their admin.conf.");
+    puts("Type the same line on the other masters, for their admin.conf.");
 }

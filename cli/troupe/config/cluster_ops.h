@@ -14,15 +14,15 @@ err_t cluster_ops_connect(arena_t *arena, topology_vars_t *vars, client_t **ret_
                           why_t *why) MUST_USE;
 err_t cluster_ops_read(client_t *client, arena_t *arena, cluster_values_t *ret,
                        why_t *why) MUST_USE;
-// Connects, makes the change, which may be empty, and returns the values before and after it.
+// Connects, makes the change, and returns the values before and after it.
 // Writes nothing if one of the values is refused.
 err_t cluster_ops_change(arena_t *arena, topology_vars_t *vars, const cluster_change_t *change,
                          cluster_values_t *ret_old, cluster_values_t *ret_new, why_t *why) MUST_USE;
 // Returns the value as `troupe config set` takes it.
 const char *cluster_values_get(arena_t *arena, const cluster_values_t *values,
                                const network_option_t *option);
-// Print a setting in a sentence, and after a change what the user still has to do.
+// Print a changed setting in a sentence, and what the user still has to do.
 void cluster_values_print_timeouts(arena_t *arena, const cluster_values_t *old,
                                    const cluster_values_t *now);
 void cluster_values_print_address(arena_t *arena, const topology_vars_t *vars,
-                                  const cluster_values_t *now, bool was_set);
+                                  const cluster_values_t *now);

@@ -5,7 +5,7 @@ here=$(cd "$(dirname "$0")/.." && pwd)
 client=$("$here/../fetch_client" 2>&1) || { echo "ok 1 - a client library # SKIP $client"; echo 1..1; exit 0; }
 . "$here/lab.sh"
 lab_m1_up
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" > "$WORK/admin.conf"
 chmod 600 "$WORK/admin.conf"
 cp "$here/tests/e2e/client.mjs" "$client/"
 use() { on m1 env HOME="$WORK/m1" KUBECONFIG="$WORK/admin.conf" timeout 120 node "$client/client.mjs" "$@"; }

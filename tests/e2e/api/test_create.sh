@@ -43,7 +43,7 @@ check_text "a role is made" 'role.*/pods created' "$(ctl create role pods --verb
 check_text "and bound" 'rolebinding.*/pods created' "$(ctl create rolebinding pods --role=pods --serviceaccount=default:reader 2>&1)"
 token=$(ctl create token reader)
 check_text "a token has three parts" '^[^.]+\.[^.]+\.[^.]+$' "$token"
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" > "$WORK/admin.conf"
 sed -n 's/.*certificate-authority-data: //p' "$WORK/admin.conf" | base64 -d > "$WORK/ca.crt"
 with_token() { on m1 curl -sS --max-time 10 --cacert "$WORK/ca.crt" -H "Authorization: Bearer $token" "https://$IP:6443$1"; }
 check_text "its bearer reads what the role allows" '"kind":"PodList"' "$(with_token /api/v1/namespaces/default/pods)"

@@ -11,10 +11,10 @@ until_true 20 m1_ready > /dev/null || { not_ok "the node is Ready"; exit 1; }
 
 URL=https://$IP:6443
 cp "$WORK/m1/run/kubeconfig" "$WORK/admin.conf"
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" --user jane --group dev > "$WORK/jane.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" --user jane --group dev > "$WORK/jane.conf"
 field() { sed -n "s/.*$2: //p" "$WORK/$1.conf" | base64 -d > "$WORK/$3"; }
 field admin certificate-authority-data ca.crt
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" --user guest > "$WORK/guest.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" --user guest > "$WORK/guest.conf"
 for user in admin jane guest; do
     field $user client-certificate-data $user.crt
     field $user client-key-data $user.key
@@ -175,7 +175,7 @@ check_text "troupectl says what others may do" '^no$' "$(ctl auth can-i list sec
 
 # A kubelet reads the Secrets that the pods on its node use, and no others.
 for node in m1 m2; do
-    troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" --user system:node:$node --group system:nodes > "$WORK/$node.conf"
+    troupe m1 kubeconfig --data "$WORK/m1/data" --user system:node:$node --group system:nodes > "$WORK/$node.conf"
     field $node client-certificate-data $node.crt
     field $node client-key-data $node.key
 done

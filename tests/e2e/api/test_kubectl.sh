@@ -7,7 +7,7 @@ old=$("$here/../fetch_kubectl" 27 2>&1) || { echo "ok - an old kubectl # SKIP $o
 newest=$("$here/../fetch_kubectl" 35 2>&1) || { echo "ok - the newest kubectl # SKIP $newest"; newest=; }
 . "$here/lab.sh"
 lab_m1_up
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" > "$WORK/admin.conf"
 chmod 600 "$WORK/admin.conf"
 
 KUBECTL=$new/kubectl

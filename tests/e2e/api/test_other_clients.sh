@@ -2,7 +2,7 @@
 # Java's fabric8 client and Python's kopf, unmodified. KOPF_PYTHON names a Python that has kopf.
 . "$(dirname "$0")/../lab.sh"
 lab_m1_up
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" > "$WORK/admin.conf"
 client() { on m1 env HOME="$WORK/m1" KUBECONFIG="$WORK/admin.conf" "$@"; }
 await 60 ctl get serviceaccount default
 ctl run web --image=nginx --port=80 > /dev/null

@@ -24,7 +24,7 @@ echo "$one" | keys
 check "troupe up starts a cluster" m1_up
 until_true 20 m1_ready > /dev/null || { not_ok "the node is Ready"; exit 1; }
 
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" > "$WORK/admin.conf"
 field() { sed -n "s/.*$1: //p" "$WORK/admin.conf" | base64 -d > "$WORK/$2"; }
 field certificate-authority-data ca.crt
 field client-certificate-data admin.crt
@@ -111,7 +111,7 @@ many() { # CURL FLAGS: the codes of 400 requests, 60 at a time, and how often ea
     on m1 curl -sS --no-progress-meter --parallel --parallel-immediate --parallel-max 60 --cacert "$WORK/ca.crt" "$@" \
         -o /dev/null -w '%{http_code} %header{retry-after}\n' "https://$IP:6443/version?[1-400]" 2> /dev/null | sort | uniq -c
 }
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" --user jane --group dev > "$WORK/jane.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" --user jane --group dev > "$WORK/jane.conf"
 sed -n 's/.*client-certificate-data: //p' "$WORK/jane.conf" | base64 -d > "$WORK/jane.crt"
 sed -n 's/.*client-key-data: //p' "$WORK/jane.conf" | base64 -d > "$WORK/jane.key"
 has_schema() {

@@ -72,7 +72,7 @@ check_text "what it refuses is not" 'admission webhook "check.example.com" denie
 check_empty "and stays as it was" ctl get configmap second -o 'jsonpath={.metadata.labels.forbidden}'
 
 # Webhooks and bindings are evaluated in the order of their names, so the warnings come after the refusals.
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" > "$WORK/admin.conf"
 for part in certificate key; do sed -n "s/.*client-$part-data: //p" "$WORK/admin.conf" | base64 -d > "$WORK/admin.$part"; done
 as_admin() { on m1 curl -sSk --max-time "$(limit_s 10)" --cert "$WORK/admin.certificate" --key "$WORK/admin.key" "$@"; }
 post_forbidden() {

@@ -2,7 +2,7 @@
 # `troupe check` names each difference between a node and the API. The actor that would repair one is paused meanwhile.
 . "$(dirname "$0")/../lab.sh"
 lab_cluster 1
-network() { troupe m1 network "$@" --data "$WORK/m1/data" > /dev/null; }
+network() { troupe m1 config set "$@" --data "$WORK/m1/data" > /dev/null; }
 compare() { troupe m1 check w1 --no-traffic --wait 1 --data "$WORK/m1/data" 2>&1; echo "exit $?"; }
 finds() { check_text "$1" "^FAILED +node w1: $2" "$said"; }
 pause() { ctl chaos pause "$@" --for 5m > /dev/null; }

@@ -47,8 +47,7 @@ check_text "one wrong value refuses all" 'slow' "$(by_socket config set ingress=
 check_text "so nothing has changed" '^ingress +on +cluster$' "$(by_socket config show ingress)"
 check_text "a key of a machine is not set" 'config.yaml' "$(by_socket config set maxPods=5 2>&1)"
 check "set takes several keys" cluster m1 config set ingress=off apiAddress=api.example.org timeouts=fast
-check_text "the earlier verb network finds the socket" '^ingress=off$' "$(by_socket network)"
-check_text "so does timeouts" '^fast timeouts' "$(by_socket timeouts)"
-check_text "and api-address" 'https://api.example.org' "$(by_socket api-address)"
+check_text "show has them" '^apiAddress api.example.org cluster ingress off cluster timeouts fast cluster$' \
+    "$(by_socket config show apiAddress ingress timeouts | grep cluster | sort | xargs)"
 check "an address is removed" cluster m1 config set apiAddress=none
 check_text "show has that" '^apiAddress +none +cluster$' "$(by_socket config show apiAddress)"

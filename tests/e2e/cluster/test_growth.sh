@@ -21,9 +21,9 @@ check "up needs no writable configuration folder" m1_up
 check "its machine is a master" until_true 20 ctl wait --for=condition=StoreMember machine/m1 --timeout=20s
 check_text "with closed ports" '^open: $' "$(ports m1)"
 check_text "and the labels of kubelet.yaml" '^ssd$' "$(value node/m1 '{.metadata.labels.disk}')"
-check "timeouts can be set" cluster m1 timeouts patient
+check "timeouts can be set" cluster m1 config set timeouts=patient
 check "and the machine follows" until_true 20 grep patient "$DATA/closed-master/machines/timeouts"
-cluster m1 timeouts standard > /dev/null
+cluster m1 config set timeouts=standard > /dev/null
 check_text "address lists the master" "^m1 +master +$IP " "$(cluster m1 address)"
 check_text "a token needs a writable folder" 'ports for machines stay closed.*[Rr]ead-only' "$(cluster m1 token create 2>&1)"
 on m1 umount "$CONFIG"

@@ -25,7 +25,7 @@ chart inline "chartContent: $(base64 -w0 "$WORK/repo/shop-1.0.0.tgz"), targetNam
 up_behind_proxy() { HTTPS_PROXY=http://anna:secret@$NET.1:9 m1_up; } # nothing listens there
 check "troupe up starts a cluster" up_behind_proxy
 check "without the setting, status points to it" until_true 60 status_says 'explain helmImage'
-cluster m1 network helmImage=helm > /dev/null
+cluster m1 config set helmImage=helm > /dev/null
 await 30 ctl get helmcharts
 cluster m1 manifests > /dev/null
 # shellcheck disable=SC2016
@@ -241,21 +241,21 @@ check "but may use Helm for other releases" on m1 "$tools/helm" --kubeconfig "$W
 chart planted "$content" | ctl apply -f - > /dev/null
 check "a HelmChart for such a release is held" until_true 30 has_event planted 'HelmHeld.*owner=helm,name=planted'
 
-cluster m1 network helmImage=none > /dev/null
+cluster m1 config set helmImage=none > /dev/null
 await 30 prints_no_line helm-uninstall ctl get helmchart guarded -o yaml
 check "without the setting, the owner of a namespace may write a HelmChart" as_tenant create -f <(chart own "$content")
 chart hooked 'values: {by: tenant}' HelmChartConfig | as_tenant create -f - > /dev/null
 chart early "$content" | ctl apply -f - > /dev/null
-cluster m1 network helmImage=helm > /dev/null
+cluster m1 config set helmImage=helm > /dev/null
 check "with the setting, it is held" until_true 30 has_event own 'HelmHeld.*HelmChart default/own'
 check "and so is a chart with a HelmChartConfig of that user" until_true 30 has_event hooked 'HelmHeld.*HelmChartConfig default/hooked'
 check "a chart of an administrator runs" until_true 90 has_values early '{}'
 check "the held charts have got no Job" prints_no_line 'helm-(own|planted)' ctl get jobs -n kube-system
 check "and no values" has_values hooked '{}'
 
-check "the routing of Services is left to a program that is not there yet" cluster m1 network podNetwork=none loadBalancer=off policies=off ingressAddress=none services=off
+check "the routing of Services is left to a program that is not there yet" cluster m1 config set podNetwork=none loadBalancer=off policies=off ingressAddress=none services=off
 has_no_route() { prints_no_line 10.96.0.1/32 on m1 iptables-save; }
 await 30 has_no_route
 chart network "$content, bootstrap: true" | ctl apply -f - > /dev/null
 check "a chart with bootstrap is installed all the same" until_true 90 has_values network '{}'
-cluster m1 network podNetwork=auto services=iptables > /dev/null
+cluster m1 config set podNetwork=auto services=iptables > /dev/null

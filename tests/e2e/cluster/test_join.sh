@@ -117,7 +117,7 @@ mv "$WORK/topology.yaml" "$WORK/w2/config"; mv "$WORK/last-start.yaml" "$WORK/w2
 mv "$WORK/w2/config" "$WORK/w2/lost-config"
 check_text "nor without its configuration folder" 'belongs to a cluster already' "$(cluster w2 init 2>&1)"
 rm -rf "$WORK/w2/config"; mv "$WORK/w2/lost-config" "$WORK/w2/config"
-check "and reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --config-dir "$WORK/w2/config" --node w2
+check "and reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --config-dir "$WORK/w2/config"
 check "the folder of another program stays" rmdir "$WORK/w2/data/photos"
 check_text "its own configuration is left, and its images" '^config/kubelet.yaml data/images $' "$(cd "$WORK/w2" && shopt -s nullglob && echo config/* data/* pod-logs/* '')"
 mkdir -p "$WORK"/w2/data/volumes/pvc-kept

@@ -33,7 +33,7 @@ create << Y || not_ok "the tenant gets its namespace"
 {apiVersion: resource.k8s.io/v1, kind: ResourceSlice, metadata: {name: toys}, spec: {driver: toy.example, allNodes: true,
  pool: {name: toys, resourceSliceCount: 1}, devices: [$(for i in $(seq 120); do echo -n "{name: d$i, attributes: {group: {int: $((i % 12))}}},"; done)]}}
 Y
-check "load balancers get four addresses" cluster m1 network "loadBalancer=$NET.200-$NET.203"
+check "load balancers get four addresses" cluster m1 config set "loadBalancer=$NET.200-$NET.203"
 has_field() { [[ $(ctl -n "$1" get "$2" -o "jsonpath={$3}") =~ $4 ]]; } # NAMESPACE KIND/NAME PATH REGEX
 await 20 has_field loud resourcequota/counts .status.used.pods 0
 await 20 ctl -n loud get serviceaccount default

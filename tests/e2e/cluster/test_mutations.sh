@@ -16,14 +16,14 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=a
 check "troupe up starts a cluster" m1_up
 await 60 m1_ready || exit 1
 check "it gets IPv6, and addresses for load balancers" \
-    cluster m1 network podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 "loadBalancer=$NET.200-$NET.201"
+    cluster m1 config set podRangeIPv6=fd00:10:244::/56 serviceRangeIPv6=fd00:10:96::/112 "loadBalancer=$NET.200-$NET.201"
 DNS=$(ctl -n kube-system get service kube-dns -o 'jsonpath={.spec.clusterIP}')
 
 mutate() { on m1 python3 -B "$here/tests/e2e/mutations/mutate.py" "$1" "$WORK" "${@:2}"; }
 in_namespace() { ctl -n mutated "$@"; }
 # Without a quota, a mutated number of replicas would fill the machine.
 begin_round() {
-    cluster m1 network "services=${MODES[$1 % 2]}" && ctl create namespace mutated &&
+    cluster m1 config set "services=${MODES[$1 % 2]}" && ctl create namespace mutated &&
         in_namespace create quota counts --hard=pods=24,persistentvolumeclaims=8,count/jobs.batch=8 &&
         until_true 60 in_namespace get serviceaccount default &&
         in_namespace wait --for=jsonpath='{.status.used.pods}'=0 resourcequota/counts --timeout=60s

@@ -14,7 +14,7 @@ snapshots() { find "$WORK/nas" -path '*/snapshots/*' -type f | sort; }
 
 mkdir "$WORK/nas"
 echo RESTIC_PASSWORD=clone > "$WORK/m1/config/backup.env"; echo "backupLocation: $WORK/nas" > "$WORK/m1/config/config.yaml"
-t m1 api-address "$VIP" > /dev/null
+t m1 config set "apiAddress=$VIP" > /dev/null
 ctl create -f - > /dev/null << Y
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
 ---

@@ -37,7 +37,7 @@ objects 30081 bad '[{}]'
 on w1 kill -9 "$(on w1 pgrep -nx httpd)"
 restarted() { [ "$(ctl get pods -o 'jsonpath={.items[*].status.containerStatuses[0].restartCount}' | tr -d ' 0')" = 1 ]; }
 await 60 restarted && await 60 serves 30081 bad && await 60 db_is open || exit 1
-t m1 api-address "$NET.100" > /dev/null
+t m1 config set "apiAddress=$NET.100" > /dev/null
 check "a dry run of a restore succeeds" t m1 restore "$backup" --dry-run
 check "a backup is restored" restore
 check_text "admin.conf does not name the API's later address" "server: .*https://$IP:6443" "$(cat "$WORK/m1/config/admin.conf")"

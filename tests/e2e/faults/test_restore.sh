@@ -135,7 +135,7 @@ check_text "a cluster with a leader is not recovered" 'has a leader' "$(t m2 rec
 check_text "an empty name is refused" 'the name of the file is empty' "$(t spare restore '')"
 check_text "an empty machine has nothing to recover" 'if none is left: troupe restore FILE' "$(t spare recover --yes)"
 check_text "and nothing to back up" 'Troupe is not running here' "$(t spare backup)"
-check_text "a worker sets no address for the API" 'on a master' "$(t w1 api-address "$NET.100")"
+check_text "a worker sets no address for the API" 'on a master' "$(t w1 config set "apiAddress=$NET.100")"
 check_text "the empty machine is still empty" '^images$' "$(ls "$WORK/spare/data")"
 
 # ---- files of another cluster

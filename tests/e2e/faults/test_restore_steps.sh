@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# `troupe backup`, `api-address`, `recover` and `restore` are killed at each of their steps, and typed again.
+# `troupe backup`, `config set apiAddress`, `recover` and `restore` are killed at each of their steps, and typed again.
 # A restore outlives its terminal.
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
@@ -46,13 +46,13 @@ echo "{kind: Backup, interval: 0s, recipients: [$(age-keygen -y "$WORK/age.key")
 t m1 backup "$WORK/sealed.backup" > /dev/null
 steps "an encrypted backup" true sealed_file_is_written m1 backup "$WORK/sealed.backup"
 
-# ---- api-address
-set_first_address() { t m1 api-address first.lab.test; }
+# ---- apiAddress
+set_first_address() { t m1 config set apiAddress=first.lab.test; }
 leads_to() { grep "server: https://$1:6443" "$WORK/m1/config/admin.conf"; }
-address_is_set() { on m1 "$@" && says "https://$NET.100:" t m2 api-address && leads_to "$NET.100"; }
-address_is_removed() { on m1 "$@" && says 'no address of its own' t m2 api-address && leads_to "${IP_OF[m1]}"; }
-steps "api-address ADDRESS" set_first_address address_is_set m1 api-address "$NET.100"
-steps "api-address --remove" set_first_address address_is_removed m1 api-address --remove
+address_is_set() { on m1 "$@" && says "apiAddress *$NET.100 " t m2 config show apiAddress && leads_to "$NET.100"; }
+address_is_removed() { on m1 "$@" && says 'apiAddress *none ' t m2 config show apiAddress && leads_to "${IP_OF[m1]}"; }
+steps "apiAddress=ADDRESS" set_first_address address_is_set m1 config set "apiAddress=$NET.100"
+steps "apiAddress=none" set_first_address address_is_removed m1 config set apiAddress=none
 
 # ---- recover and restore
 export KILL_COPY=1 # a copy of the typed process does the work

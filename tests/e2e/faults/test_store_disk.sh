@@ -38,11 +38,11 @@ processes:
 Y
 # A cluster is named by its folder NAME: NAME/data, NAME/run.
 sed '/role: disk/s/}}$/, cluster: other}}/' "$WORK/store.yaml" > "$WORK/other.yaml"
-options() { echo --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" --node m1 --node-ip 127.0.0.1; }
+options() { echo --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" --node m1; }
 start() {
     mkdir -p "$WORK/$1"; RUNS+=("$WORK/$1/run")
     # shellcheck disable=SC2046
-    "$BIN/troupe" run -f "$WORK/store.yaml" $(options "$1") -d --wait 20 --log "$WORK/$1/log"
+    "$BIN/troupe" run -f "$WORK/store.yaml" $(options "$1") --node-ip 127.0.0.1 -d --wait 20 --log "$WORK/$1/log"
 }
 stop() { "$BIN/troupe" down --run-dir "$WORK/$1/run"; }
 # shellcheck disable=SC2046
@@ -132,13 +132,13 @@ refused() { # NAME TEXT COMMAND…: does not start, says why, and leaves the fol
 }
 # shellcheck disable=SC2046
 refused "the folder of another cluster is refused" 'is the log of cluster [0-9a-f]{16}, not of' \
-    "$BIN/troupe" run -f "$WORK/other.yaml" $(options kill) -d --wait 5 --log "$WORK/kill/log"
+    "$BIN/troupe" run -f "$WORK/other.yaml" $(options kill) --node-ip 127.0.0.1 -d --wait 5 --log "$WORK/kill/log"
 chmod 711 "$WORK/kill/data/store"
 refused "a folder that is open to others is refused" 'is open to others \(mode 0711\): chmod 700 it' start kill
 chmod 700 "$WORK/kill/data/store"
 # shellcheck disable=SC2046
 refused "a folder that may not be read is refused" 'Permission denied' \
-    setpriv --reuid 65534 --clear-groups "$WORK/troupe" run -f "$WORK/store.yaml" $(options kill) -d --wait 5
+    setpriv --reuid 65534 --clear-groups "$WORK/troupe" run -f "$WORK/store.yaml" $(options kill) --node-ip 127.0.0.1 -d --wait 5
 # A segment's header (docs/dev/store.md): the version at 8, the CRC-32C of all but itself at 12, 512 bytes in all.
 bytes_at() { printf "$(printf '\\x%02x' "${@:2}")" | dd of="$newest" bs=1 seek="$1" conv=notrunc status=none; } # OFFSET BYTE…
 set_version() { # N

@@ -57,9 +57,9 @@ check_time "a leader whose process exits is replaced without that wait" "$(until
 await 60 all_vote || exit 1
 
 # ---- a change ------------------------------------------------------------------------------------------
-check_text "a wrong name is refused" 'choose fast, standard, fixed or patient' "$(t m2 timeouts quick)"
-check_text "… and changes nothing" '^patient timeouts' "$(t m2 timeouts)"
-check_text "a change says what existing pods need" 'Existing pods keep their tolerations' "$(t m2 timeouts fast)"
+check_text "a wrong name is refused" 'choose fast, standard, fixed or patient' "$(t m2 config set timeouts=quick)"
+check_text "… and changes nothing" '^timeouts +patient ' "$(t m2 config show timeouts)"
+check_text "a change says what existing pods need" 'Existing pods keep their tolerations' "$(t m2 config set timeouts=fast)"
 check "all machines follow" until_true 10 all_use fast
 check_text "new pods get a short toleration" '^1$' "$(toleration m2)"
 check_text "an option in a file wins" '^77$' "$(toleration m3)"

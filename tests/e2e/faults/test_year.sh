@@ -135,12 +135,12 @@ step_command() {
     local h words
     pick "${MACHINES[@]}"; h=$PICK
     pick 'rotate ca' 'rotate service-accounts' 'rotate secrets' 'rotate secrets --off' 'rotate machine --all' 'rotate ca --finish' \
-        'member transfer m1' 'member transfer m3' 'member promote m2' 'timeouts patient' 'network services=nftables' 'network services=iptables' \
-        "api-address $NET.100" 'api-address --remove' 'token create' 'user anna' 'upgrade --check' backup manifests check 'store check' \
+        'member transfer m1' 'member transfer m3' 'member promote m2' 'config set timeouts=patient' 'config set services=nftables' 'config set services=iptables' \
+        "config set apiAddress=$NET.100" 'config set apiAddress=none' 'token create' 'user anna' 'upgrade --check' backup manifests check 'store check' \
         'store recover --yes' 'recover --yes' "restore $WORK/none --yes" 'reset --yes' 'up -d' "snapshot restore $WORK/last.backup" \
         "snapshot save $WORK/snapshot" 'bakup' 'rotate' 'store rebuild --yes --dry-run' 'reset --yse' 'image list' \
         'image repair' 'volume list' 'volume restore default/ledger' 'node ps' 'node stop' 'member remove m3' 'member add m2' init 'join' \
-        "join $NET.11:6443 --token wrong" 'address' 'token list' kubeconfig metrics draw 'config kubelet' 'network podNetwork=vxlan' down
+        "join $NET.11:6443 --token wrong" 'address' 'token list' kubeconfig metrics draw 'config kubelet' 'config set podNetwork=vxlan' down
     read -ra words <<< "$PICK"; echo "$h: $PICK"
     pick once twice together
     case $PICK in

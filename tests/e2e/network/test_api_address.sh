@@ -46,30 +46,30 @@ fail_owner "a cut cable" unplug plug
 fail_owner "a power cut" power_cut boot
 
 await 60 all_vote || exit 1
-check "the timeouts become patient" t m1 timeouts patient
+check "the timeouts become patient" t m1 config set timeouts=patient
 for h in m1 m2 m3; do await 30 grep -q 'uses patient timeouts' "$WORK/$h/data/troupe.log"; done
 await 30 all_vote && await 30 find_owner || exit 1
 unplug "$owner"
 check "then a leader that is cut off gives the address up" until_true 10 owners_are "(m[^${owner#m}])?"
 plug "$owner"
 check "and the API answers there again" until_true 60 ask "$VIP"
-await 60 t m1 timeouts fixed
+await 60 t m1 config set timeouts=fixed
 
 await 60 all_vote || exit 1
-check_text "a name can be set instead" 'https://api.lab.test:6443, which must lead' "$(t m2 api-address api.lab.test)"
+check_text "a name can be set instead" 'https://api.lab.test:6443, which must lead' "$(t m2 config set apiAddress=api.lab.test)"
 check "no master holds the old address" until_true 10 owners_are ''
 VIP=${IP_OF[m3]}
 check "the certificates have the name" until_true 10 ask api.lab.test
 check_text "admin.conf follows" 'server: https://api.lab.test:6443' "$(cat "$WORK/m2/config/admin.conf")"
-t m3 api-address api.lab.test > /dev/null
+t m3 config set apiAddress=api.lab.test > /dev/null
 check_text "on another master after the same line" 'server: https://api.lab.test:6443' "$(cat "$WORK/m3/config/admin.conf")"
-check_text "a port is refused" 'without a port' "$(t m2 api-address api.lab.test:6443)"
-check_text "it can be removed" "no address of its own.* https://${IP_OF[m2]}:6443" "$(t m2 api-address --remove | head -n 1) $(grep server: "$WORK/m2/config/admin.conf")"
-check_text "a load balancer's address can be set" "https://$NET.1:6443, which must lead" "$(t m1 api-address --external "$NET.1")"
+check_text "a port is refused" 'without a port' "$(t m2 config set apiAddress=api.lab.test:6443)"
+check_text "it can be removed" "no address of its own.* https://${IP_OF[m2]}:6443" "$(t m2 config set apiAddress=none | head -n 1) $(grep server: "$WORK/m2/config/admin.conf")"
+check_text "a load balancer's address can be set" "https://$NET.1:6443, which must lead" "$(t m1 config set --external "apiAddress=$NET.1")"
 check "the certificates have it" until_true 10 ask "$NET.1"
 
 # ---- a restore in another subnet
-t m1 api-address "$NET.100" > /dev/null; await 30 t m1 backup "$WORK/saved"
+t m1 config set "apiAddress=$NET.100" > /dev/null; await 30 t m1 backup "$WORK/saved"
 host_add far 14; lab_kubelet far; ip -n "$LAB-far" addr add 10.9.9.9/24 dev eth0; unplug far
 said=$(t far restore "$WORK/saved" --yes --node-ip 10.9.9.9)
 check_text "a restored master that cannot hold the address says so" "$NET.100 is not in this machine's subnet" "$said"

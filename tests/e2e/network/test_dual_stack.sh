@@ -6,7 +6,7 @@
 . "$here/tests/e2e/network/who.sh"
 lab_cluster 2
 for h in w1 w2; do on $h sysctl -qw net.bridge.bridge-nf-call-ip{,6}tables=0; done # as after Troupe has loaded the module
-network() { cluster m1 network "$@"; }
+network() { cluster m1 config set "$@"; }
 field_is() { [[ $(field_of "$1" "$2") =~ ^$3$ ]]; } # KIND/NAME PATH REGEX
 CLIENT=2001:db8::1 W1=2001:db8::12 W2=2001:db8::13
 from_lan ip address add $CLIENT/64 dev br0 nodad
@@ -101,6 +101,6 @@ check_text "and gives out no address" 'does not match' "$(who_service late 80 'c
 ctl delete service more > /dev/null
 
 troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
-check "a node is reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --cgroup-root "/$LAB-w2" --node w2
+check "a node is reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --cgroup-root "/$LAB-w2"
 check "it has no IPv6 rule or route left" prints_no_line 'KUBE-|CNI-|troupe|fd00' on w2 sh -ec 'ip6tables-save; nft list tables; ip -6 route'
 check "the further range goes after its service" ctl wait --for=delete servicecidr/more --timeout=40s

@@ -11,7 +11,7 @@ is() { local wanted=$1 got; shift; got=$("$@" 2>&1); grep -qE -- "$wanted" <<< "
 soon() { check "$1" until_true 15 is "${@:2}"; } # WHAT REGEX COMMAND…
 fetch() { from_lan curl -sk --noproxy '*' --max-time "${WAIT:-$(limit_s 5)}" --connect-to "::$AT:" -w ' %{http_code}' "$@"; }
 subject() { fetch -v "$@" 2>&1 | grep 'subject:'; }
-configure() { cluster m1 network "$@" > /dev/null; }
+configure() { cluster m1 config set "$@" > /dev/null; }
 apply() { ctl apply -f - > /dev/null; }
 put() { gateway_api_object "$@" | apply; }
 to() { echo "backendRefs: [{name: echo, port: $1}]"; }

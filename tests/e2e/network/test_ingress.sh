@@ -16,7 +16,7 @@ addresses_of() { echo "[$(ctl get ingress "$1" -o jsonpath='{.status.loadBalance
 # shellcheck disable=SC2120
 haproxies() { on "${1:-w1}" pgrep -x -r D,R,S haproxy; }
 has_none() { finds_nothing haproxies "$1" && [ ! -e "$WORK/$1/run/ingress" ]; }
-set_ingress() { cluster m1 network "ingress=$1" > /dev/null; }
+set_ingress() { cluster m1 config set "ingress=$1" > /dev/null; }
 to() { echo "{service: {name: ${2:-echo}, port: {$([[ $1 = [0-9]* ]] && echo number || echo name): $1}}}"; } # PORT [SERVICE]
 path() { echo "{pathType: $1, path: $2, backend: $(to "$3" "${4:-}")},"; }                               # TYPE PATH PORT [SERVICE]
 rule() { echo "{host: '$1', http: {paths: [${2:-$(path Prefix / a)}]}},"; }                                 # HOST [PATHS]

@@ -10,7 +10,7 @@ is() { local wanted=$1 got; shift; got=$("$@" 2>&1); grep -qE -- "$wanted" <<< "
 soon() { check "$1" until_true 15 is "${@:2}"; } # WHAT REGEX COMMAND…
 fetch() { from_lan curl -sk --noproxy '*' --max-time "${WAIT:-$(limit_s 5)}" --connect-to "::${AT:-$IP}:" -w ' %{http_code}' "$@"; }
 events_of() { ctl get events --field-selector "involvedObject.name=$1" -o jsonpath='{range .items[*]}{.reason} {.message}{"\n"}{end}'; }
-configure() { cluster m1 network "$@" > /dev/null; }
+configure() { cluster m1 config set "$@" > /dev/null; }
 apply() { ctl apply -f - > /dev/null; }
 ingress() { # NAME HOST PORT [ANNOTATIONS] [SERVICE] [CLASS]
     apply <<< "{apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: $1, annotations: {${4:-}}}, spec: {${6:+ingressClassName: $6,}

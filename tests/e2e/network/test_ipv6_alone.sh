@@ -35,7 +35,7 @@ check "and has an IPv6 range" field_is nodes '.items[*].spec.podCIDRs[*]' 'fd00:
 check "the API answers at a master's address" until_true 20 api_answers "${IP_OF[m2]}"
 check "and at its own" until_true 30 api_answers $VIP
 check_text "admin.conf names that" "https://\[$VIP\]:6443" "$(cat "$WORK/m2/config/admin.conf")"
-check_text "dual stack is refused" 'IPv6 alone' "$(t m1 network podRangeIPv6=fd00:1::/56 serviceRangeIPv6=fd00:2::/112)"
+check_text "dual stack is refused" 'IPv6 alone' "$(t m1 config set podRangeIPv6=fd00:1::/56 serviceRangeIPv6=fd00:2::/112)"
 
 # ---- pods and services ------------------------------------------------------------------------------
 { who_pod a who m1; who_pod b who w1 | sed 's/tcpSocket: {/httpGet: {/'; } | ctl create -f - > /dev/null
@@ -69,7 +69,7 @@ ctl annotate service web service.kubernetes.io/topology-mode- > /dev/null
 # ---- load balancers ---------------------------------------------------------------------------------
 who_service shop 81 'type: LoadBalancer'
 check "a load balancer has the nodes' addresses" until_true 20 who_are lan "[${IP_OF[w1]}]:81" 'a b'
-check "it can get a range" t m1 network loadBalancer=2001:db8::200/120
+check "it can get a range" t m1 config set loadBalancer=2001:db8::200/120
 check "and an address of it" until_true 20 field_is service/shop '.status.loadBalancer.ingress[*].ip' 2001:db8::201
 check "which is announced" until_true 20 who_are lan '[2001:db8::201]:81' 'a b'
 holders() { local h; for h in "${HOSTS[@]}"; do ip -n "$LAB-$h" -o address show to 2001:db8::201 | sed "s/.*/$h/"; done | xargs; }
@@ -110,5 +110,5 @@ check "it starts with its IPv4 address" t w1 up -d --node-ip "$NET.13"
 says_family() { field_of node/w1 '.status.conditions[*].message' | grep 'needs an IPv6 address'; }
 check "and says that this is wrong" until_true 40 says_family
 troupe w1 down --run-dir "$WORK/w1/run" > /dev/null
-check "it is reset" troupe w1 reset --yes --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --cgroup-root "/$LAB-w1" --node w1
+check "it is reset" troupe w1 reset --yes --data "$WORK/w1/data" --run-dir "$WORK/w1/run" --cgroup-root "/$LAB-w1"
 check "and has no address, rule or route left" prints_no_line 'KUBE-|fd00:10:|2001:db8::201' on w1 sh -ec 'ip6tables-save; ip -6 route; ip address'

@@ -7,7 +7,7 @@
 export REAL_TIMEOUTS=1
 lab_cluster 2
 M1=${IP_OF[m1]} W1=${IP_OF[w1]} W2=${IP_OF[w2]} CLIENT=$NET.1
-network() { cluster m1 network "$@"; }
+network() { cluster m1 config set "$@"; }
 addresses_are() { [[ $(field_of "service/$1" '.status.loadBalancer.ingress[*].ip') =~ ^$2$ ]]; } # SERVICE REGEX
 has_event() { ctl get events --field-selector "involvedObject.name=$1" | grep -E "$2"; }         # SERVICE REGEX
 { who_pod a who w1; who_pod b who w2; } | ctl create -f - > /dev/null

@@ -18,7 +18,7 @@ check "it gives way to a new apiPort" until_true 60 api_answers
 check "the Ingress gets an event that names the setting" until_true 30 has_event shop "PortTaken.*port 443 is this machine's apiPort"
 ctl delete ingress shop > /dev/null
 
-cluster m1 network ingress=off > /dev/null
+cluster m1 config set ingress=off > /dev/null
 for role in edit cluster-admin; do
     ctl create serviceaccount $role > /dev/null
     ctl create rolebinding $role --clusterrole=$role --serviceaccount=default:$role > /dev/null

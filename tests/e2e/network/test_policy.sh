@@ -24,7 +24,7 @@ Y
 policy() { # NAMESPACE/NAME SPEC
     ctl apply -f - <<< "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: ${1%/*}, name: ${1#*/}}, spec: {$2}}"
 }
-network() { cluster m1 network "$@" > /dev/null; }
+network() { cluster m1 config set "$@" > /dev/null; }
 field() { ctl -n "${1%/*}" get pod "${1#*/}" -o jsonpath="{$2}"; } # NAMESPACE/NAME PATH
 has_table() { on "$1" nft list chain inet troupe_policy ingress | grep vmap; }
 lacks_table() { prints_no_line troupe_policy on "$1" nft list tables; }
@@ -331,5 +331,5 @@ denied "its rules still refuse" near db 8010
 allowed "and allow" far db 5432
 ctl delete networkpolicy --all -A > /dev/null
 check "the table goes with the last policy" until_true 10 lacks_table w2
-check "troupe reset" troupe w1 reset --yes --run-dir "$WORK/w1/run" --data "$WORK/w1/data" --config-dir "$WORK/w1/config" --node w1
+check "troupe reset" troupe w1 reset --yes --run-dir "$WORK/w1/run" --data "$WORK/w1/data" --config-dir "$WORK/w1/config"
 check "removes the table" lacks_table w1

@@ -219,7 +219,7 @@ took=$(until_true 5 refused_fast) && ok "a service without endpoints refuses at 
 check "the DNS server makes its deleted Service again" until_true 90 ctl get service kube-dns -n kube-system
 check_agreement; ends_without_cluster "the machine is reset"
 check "troupe down" troupe m1 down --run-dir "$WORK/m1/run"
-check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --cgroup-root "/$LAB-m1" --node m1
+check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --cgroup-root "/$LAB-m1"
 # data/nas is the share of the switch `hang`, which stays.
 left=$(on m1 sh -c "(iptables-nft-save; iptables-legacy-save; ip route show proto 84; ip link show cni0; ip -o addr show lo | grep lo:dns; grep $WORK /proc/self/mountinfo | grep -vF ' $WORK/m1/data/nas ') 2>/dev/null | grep -E 'KUBE-|cni0|proto|lo:dns|$WORK/m1/(data|run)'")
 [ -z "$left" ] && ok "no rule, route, bridge or mount is left" || { not_ok "something is left"; sed 's/^/#   /' <<< "$left" | head; }

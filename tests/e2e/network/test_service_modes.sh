@@ -6,7 +6,7 @@
 . "$here/tests/e2e/network/who.sh"
 lab_cluster 2
 M1=${IP_OF[m1]} W1=${IP_OF[w1]} W2=${IP_OF[w2]} CLIENT=$NET.1 OUTER=192.0.2.9
-network() { cluster m1 network "$@"; }
+network() { cluster m1 config set "$@"; }
 from_lan ip route add 192.0.2.0/24 via "$W1"
 { who_pod a who w1; who_pod b who w2; who_pod alone alone w1; } | ctl create -f - > /dev/null
 check "the pods are ready" ctl wait --for=condition=Ready pod --all --timeout=60s
@@ -171,5 +171,5 @@ rm "$WORK/slow"
 network services=nftables > /dev/null
 await 20 uses_nftables w2
 troupe w2 down --run-dir "$WORK/w2/run" > /dev/null
-check "a node is reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --cgroup-root "/$LAB-w2" --node w2
+check "a node is reset" troupe w2 reset --yes --data "$WORK/w2/data" --run-dir "$WORK/w2/run" --cgroup-root "/$LAB-w2"
 check "it has no table left" prints_no_line troupe on w2 nft list tables

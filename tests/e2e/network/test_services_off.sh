@@ -17,7 +17,7 @@ on m1 sh -c 'cat > /etc/cni/net.d/10-example.conflist' << END
 END
 check "troupe up starts a cluster" m1_up
 check_text "the routing cannot end while other features need it" 'services=off needs podNetwork=none, loadBalancer=off' \
-    "$(troupe m1 network --run-dir "$WORK/m1/run" services=off 2>&1)"
+    "$(troupe m1 config set --run-dir "$WORK/m1/run" services=off 2>&1)"
 set_network podNetwork=none services=nftables
 await 30 m1_ready
 web_pod m1

@@ -259,7 +259,7 @@ on m1 umount /var/lib/cni/results
 
 # ---- reset ------------------------------------------------------------------------------------------
 check "troupe down" troupe m1 down --run-dir "$WORK/m1/run"
-check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1
+check "troupe reset" troupe m1 reset --yes --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config"
 check "no rule of services or host ports is left" lacks_rule nft 'KUBE-|CNI-'
 check "the firewall is" has_rule nft 'dport 30514'
 

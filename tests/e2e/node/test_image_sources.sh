@@ -33,7 +33,7 @@ import() { # HOST NAME [ARCHITECTURE [MEGABYTES]]: a Docker archive of busybox, 
         \"diff_ids\": [$(cd "$dir" && sha256sum base.tar top.tar | sed 's/ .*/"/; s/^/"sha256:/' | paste -sd,)]}}" > "$dir/config.json"
     echo "[{\"Config\": \"config.json\", \"RepoTags\": [\"$2\"], \"Layers\": [\"base.tar\", \"top.tar\"]}]" > "$dir/manifest.json"
     tar -C "$dir" -c manifest.json config.json base.tar top.tar |
-        troupe "$1" image --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" --node "$1" --node-ip "${IP_OF[$1]}" import - 2>&1
+        troupe "$1" image --data "$WORK/$1/data" --run-dir "$WORK/$1/run" --config-dir "$WORK/$1/config" import - 2>&1
 }
 name_in() { ctl exec "$1" -- head -n 1 /name; }
 

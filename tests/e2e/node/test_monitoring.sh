@@ -167,7 +167,7 @@ check "and refuses clients of the old one" until_true 20 is 401 as_admin code "$
 check "a right that was taken away has ended" until_true 15 is 403 as configz code "$W1/configz"
 
 # ---- off, and a port in use
-t m1 network kubeletPort=off > /dev/null
+t m1 config set kubeletPort=off > /dev/null
 check "kubeletPort=off closes the port" until_true 10 is 0 port_of w1
 check_empty "for good" on w1 ss -Hltn 'sport = :10250'
 check_text "the API still has the pages" '^ok$' "$(ctl get --raw /api/v1/nodes/w1/proxy/healthz)"
@@ -177,7 +177,7 @@ held = socket.create_server(("", 10250))
 open(sys.argv[1], "w").close()
 while os.path.exists(sys.argv[1]): time.sleep(0.1)' "$WORK/taken" & JOBS+=($!)
 await 30 test -e "$WORK/taken"
-t m1 network kubeletPort=on > /dev/null
+t m1 config set kubeletPort=on > /dev/null
 finding() { of_node w1 '{.status.conditions[?(@.type=="KubeletPortInUse")].message}'; }
 check "a port in use is reported" until_true 20 has 'port 10250 \(Address already in use\)' finding
 check_text "and the node stays Ready" '^True 0$' "$(of_node w1 '{.status.conditions[?(@.type=="Ready")].status}') $(port_of w1)"

@@ -99,7 +99,7 @@ waits_for nopull ErrImageNeverPull; check_text "logs names the reason of a waiti
 check_text "top shows each container's memory and processor time" '^dns +[a-z]+ +[0-9]+m +[0-9]+Mi$' "$(ctl top pod dns --containers --no-headers)"
 check_text "… and those of the node" '^m1 +[0-9]+m +[0-9]+% +[1-9][0-9]*Mi +[0-9]+%$' "$(ctl top node --no-headers)"
 
-troupe m1 kubeconfig --data "$WORK/m1/data" --node-ip "$IP" > "$WORK/admin.conf"
+troupe m1 kubeconfig --data "$WORK/m1/data" > "$WORK/admin.conf"
 for part in certificate-authority client-certificate client-key; do awk -v k="$part-data:" '$1 == k {print $2}' "$WORK/admin.conf" | base64 -d > "$WORK/$part"; done
 page() { on m1 curl -sS --max-time 10 --cacert "$WORK/certificate-authority" --cert "$WORK/client-certificate" --key "$WORK/client-key" "https://$IP:6443/api/v1/nodes/m1/proxy/$1"; }
 check_text "the node has a page with cAdvisor's names" '^container_memory_working_set_bytes\{container="c",id="/.+/kubepods/.+",image="[^"]*busybox[^"]*",name="[0-9a-f]+",namespace="default",pod="dns"\} [1-9][0-9]+ [0-9]+$' "$(page metrics/cadvisor)"

@@ -130,7 +130,7 @@ check "an image is pulled after two archives are deleted" is_pulled later lab.te
 check_text "and their copies are gone" '^never.tar.zst$' "$(ls -A "$WORK/m1/data/images-unpacked")"
 
 # ---- troupe image import
-image() { troupe m1 image --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" --node m1 --node-ip "$IP" "$@" 2>&1; }
+image() { troupe m1 image --data "$WORK/m1/data" --run-dir "$WORK/m1/run" --config-dir "$WORK/m1/config" "$@" 2>&1; }
 id_of() { image list | awk -v name="$1" '$1 == name {print $2}'; }
 check_text "import reads a compressed archive from standard input" 'unpacked lab.test/piped:1$' "$(archive piped -J | image import -)"
 check_text "and the node has the image" '^lab.test/piped:1$' "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io images list -q)"

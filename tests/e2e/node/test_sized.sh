@@ -46,7 +46,7 @@ check_text "node stop says if no node runs" 'no node runs' "$(troupe m1 node sto
 check_empty "outside of a shutdown the unit's command does nothing" troupe w1 node stop --only-at-shutdown --run-dir "$WORK/w1/run"
 check "node stop returns" troupe w1 node stop --run-dir "$WORK/w1/run"
 check_text "hooks run first, and critical pods end last" '^hook slow critical$' "$(xargs < "$WORK/out/order")"
-check "no container is left" prints_no_line Running troupe w1 node ps --run-dir "$WORK/w1/run" --node w1 --node-ip "${IP_OF[w1]}"
+check "no container is left" prints_no_line Running troupe w1 node ps --run-dir "$WORK/w1/run"
 says_why() { ctl get node w1 -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}' | grep -x 'node is shutting down'; }
 check "the node says why it is not Ready" until_true 60 says_why
 
