@@ -1,5 +1,6 @@
 #include "actors/machine/backup/backup_schedule.h"
 #include "actors/machine/backup/backup_folder.h"
+#include "actors/shared/steps/step_result.h"
 
 enum { HOUR_MS = 3600 * 1000, CLOCK_SKEW_MS = HOUR_MS };
 
@@ -41,7 +42,7 @@ static int64_t schedule_created_ms(const backup_schedule_t *s, const operation_t
 static bool schedule_has_sent(const operation_t *op, const char *place) {
     const Operations__OperationStatus *status = operation_status(op);
     const Operations__StepResult *file = status->n_steps ? status->steps[0]->result : NULL;
-    if (!file || !streq(or_empty(file->repository), place)) return false;
+    if (!file || !streq(or_empty(STEP_RESULT(file, write).repository), place)) return false;
     return streq(operation_phase(op), OPERATION_SUCCEEDED) ||
            (streq(operation_phase(op), OPERATION_FAILED) && status->n_volumes);
 }

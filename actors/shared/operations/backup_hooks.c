@@ -8,15 +8,12 @@ enum {
     COMMAND_MS = 10 * 60 * 1000,
 };
 
-#define BEFORE_STEP "before-backup in "
-#define AFTER_STEP  "after-backup in "
-
 static bool is_before(const Operations__OperationStep *step) {
-    return has_prefix(or_empty(step->name), BEFORE_STEP);
+    return step_has_id(step, STEP_ID_BEFORE_BACKUP);
 }
 
-static const char *after_name(const operation_plan_t *p, const Operations__OperationStep *before) {
-    return PLAN_TEXT(p, AFTER_STEP "%s", before->name + strlen(BEFORE_STEP));
+static step_key_t after_key(const Operations__OperationStep *before) {
+    return STEP_KEY(STEP_ID_AFTER_BACKUP, before->subject);
 }
 
 // Returns the pod of a step, or NULL if it has ended or another pod has its name.
@@ -80,17 +77,18 @@ bool backup_hooks_begin(operation_plan_t *p, int64_t share_ms) {
         const Core__Pod *pod = (const Core__Pod *)p->cluster->pods.at[i];
         const Meta__ObjectMeta *meta = pod->metadata;
         if (!needs_commands(p, pod)) continue;
-        const char *name = PLAN_TEXT(p, BEFORE_STEP "%s/%s", meta->namespace_, meta->name);
-        const Operations__OperationStep *step = plan_find(p, name);
+        const step_key_t key =
+            STEP_KEY(STEP_ID_BEFORE_BACKUP, PLAN_TEXT(p, "%s/%s", meta->namespace_, meta->name));
+        const Operations__OperationStep *step = plan_find(p, key);
         if (step && !pod_of(p, step)) { // an earlier pod of that name
             plan_drop(p, step);
             step = NULL;
         }
         if (has_command(pod, BACKUP_HOOK_BEFORE)) {
             const int64_t limit_ms = command_ms(share_ms, pods);
-            if (!plan_try(p, name, command_of(p, pod, BACKUP_HOOK_BEFORE, limit_ms))) return false;
+            if (!plan_try(p, key, command_of(p, pod, BACKUP_HOOK_BEFORE, limit_ms))) return false;
         } else if (!step) {
-            plan_add_done(p, name)->pod =
+            plan_add_done(p, key)->pod =
                 PLAN_TEXT(p, "%s/%s/%s", meta->namespace_, meta->name, meta->uid);
         }
     }
@@ -112,7 +110,7 @@ void backup_hooks_check_restarts(operation_plan_t *p) {
     for (size_t i = 0; i < p->status->n_steps; i++) {
         Operations__OperationStep *step = p->status->steps[i];
         const Core__Pod *pod = is_before(step) && step_has_succeeded(step) ? pod_of(p, step) : NULL;
-        if (!pod || !has_command(pod, BACKUP_HOOK_BEFORE) || plan_find(p, after_name(p, step)))
+        if (!pod || !has_command(pod, BACKUP_HOOK_BEFORE) || plan_find(p, after_key(step)))
             continue;
         if (!step->has_restarts) step->restarts = count_restarts(pod);
         step->has_restarts = true;
@@ -127,7 +125,7 @@ static const Core__Pod *awaiting_pod(const operation_plan_t *p,
                                      const Operations__OperationStep *before) {
     const Core__Pod *pod = is_before(before) ? pod_of(p, before) : NULL;
     if (!pod || !has_command(pod, BACKUP_HOOK_AFTER)) return NULL;
-    const Operations__OperationStep *after = plan_find(p, after_name(p, before));
+    const Operations__OperationStep *after = plan_find(p, after_key(before));
     const bool has_run =
         step_has_succeeded(after) ||
         (after && streq(after->state, OPERATION_FAILED) && !step_was_unreachable(after));
@@ -144,17 +142,18 @@ bool backup_hooks_end(operation_plan_t *p, int64_t share_ms) {
         if (!pod || !cluster_ready_node(p->cluster, pod->spec->nodename)) continue;
         step_request_t request = command_of(p, pod, BACKUP_HOOK_AFTER, command_ms(share_ms, pods));
         request.must_succeed = is_releasing;
-        if (!plan_try(p, after_name(p, before), request)) return false;
+        if (!plan_try(p, after_key(before), request)) return false;
     }
     return true;
 }
 
 // The steps of earlier groups stay only for pods that could not be reached.
-static const Operations__OperationStep *find_failed(const operation_plan_t *p, const char *prefix) {
+static const Operations__OperationStep *find_failed(const operation_plan_t *p,
+                                                    bool is_only_before) {
     for (size_t i = 0; i < p->status->n_steps; i++) {
         const Operations__OperationStep *step = p->status->steps[i];
         if (is_empty(step->pod) || !streq(or_empty(step->state), OPERATION_FAILED) ||
-            !has_prefix(or_empty(step->name), prefix))
+            (is_only_before && !is_before(step)))
             continue;
         const Core__Pod *pod = pod_of(p, step);
         if (!pod || uses_running_volume(p, pod)) return step;
@@ -162,10 +161,10 @@ static const Operations__OperationStep *find_failed(const operation_plan_t *p, c
     return NULL;
 }
 
-bool backup_hooks_have_held(const operation_plan_t *p) { return !find_failed(p, BEFORE_STEP); }
+bool backup_hooks_have_held(const operation_plan_t *p) { return !find_failed(p, true); }
 
 const char *backup_hooks_failure(const operation_plan_t *p) {
-    const Operations__OperationStep *step = find_failed(p, "");
+    const Operations__OperationStep *step = find_failed(p, false);
     return step ? PLAN_TEXT(p, "troupe.io/%s: %s", step->name, step->message) : NULL;
 }
 
@@ -186,7 +185,7 @@ const char *backup_hooks_drop_done(operation_plan_t *p) {
         if (!is_before(before)) continue;
         const Core__Pod *pod = awaiting_pod(p, before);
         if (pod) node = pod->spec->nodename;
-        plan_drop(p, plan_find(p, after_name(p, before))); // it is later in the list
+        plan_drop(p, plan_find(p, after_key(before))); // it is later in the list
         if (!pod) plan_drop(p, before);
     }
     return node;

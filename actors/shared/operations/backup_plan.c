@@ -26,24 +26,30 @@ enum {
     FAILURE_MAX_BYTES = 400, // in the status, for each volume
 };
 
-#define WRITE_STEP  "write the file"
-#define ROOM_STEP   "delete expired copies"
-#define UPLOAD_STEP "upload the file"
-#define HOOK_STEP   "run the hook"
-#define COPY_STEP   "copy the volumes"
-#define FINISH_STEP "finish the copy"
-#define ASK_STEP    "ask for the backup repository on "
-#define STOP_STEP   "stop the copy"
-#define RECORD_STEP "write the catalog"
-#define VERIFY_STEP "verify the copies"
-#define ANNOTATE    "annotate "
+#define WRITE_STEP  STEP_KEY(STEP_ID_WRITE_FILE)
+#define ROOM_STEP   STEP_KEY(STEP_ID_MAKE_ROOM)
+#define UPLOAD_STEP STEP_KEY(STEP_ID_UPLOAD_FILE)
+#define HOOK_STEP   STEP_KEY(STEP_ID_RUN_HOOK)
+#define COPY_STEP   STEP_KEY(STEP_ID_COPY_VOLUMES)
+#define FINISH_STEP STEP_KEY(STEP_ID_FINISH_COPY)
+#define STOP_STEP   STEP_KEY(STEP_ID_STOP_COPY)
+#define RECORD_STEP STEP_KEY(STEP_ID_WRITE_CATALOG)
+#define VERIFY_STEP STEP_KEY(STEP_ID_VERIFY_COPIES)
 
 static const Operations__BackupSpec *spec_of(const operation_plan_t *p) {
     return ((const Operations__Backup *)p->view->op)->spec;
 }
 
+static Operations__WriteResult written_file(const operation_plan_t *p) {
+    return STEP_RESULT(step_result(plan_find(p, WRITE_STEP)), write);
+}
+
+static Operations__UploadResult uploaded_file(const operation_plan_t *p) {
+    return STEP_RESULT(step_result(plan_find(p, UPLOAD_STEP)), upload);
+}
+
 static const char *repository_of(const operation_plan_t *p) {
-    return or_empty(step_result(plan_find(p, WRITE_STEP))->repository);
+    return or_empty(written_file(p).repository);
 }
 
 // ---- the master ---------------------------------------------------------------------------------
@@ -52,7 +58,7 @@ static const char *other_master(const operation_plan_t *p, const char *except) {
     for (size_t i = 0; i < p->view->masters_len; i++) {
         const char *name = p->view->masters[i];
         if (!streq(name, except) && cluster_ready_node(p->cluster, name) &&
-            !plan_find(p, PLAN_TEXT(p, ASK_STEP "%s", name)))
+            !plan_find(p, STEP_KEY(STEP_ID_BACKUP_REFUSED, name)))
             return name;
     }
     return NULL;
@@ -67,7 +73,7 @@ static Steps__Step *master_step(const operation_plan_t *p, const char *master,
     step->backup->reuses_file = spec_of(p)->reusefile;
     step->backup->is_local = spec_of(p)->localonly;
     step->backup->repository = repository_of(p);
-    step->backup->sent_name = or_empty(step_result(plan_find(p, UPLOAD_STEP))->backup);
+    step->backup->sent_name = or_empty(uploaded_file(p).backup);
     step->backup->verifies_all = spec_of(p)->verifyonly;
     step->backup->accepted_losses = spec_of(p)->acceptedlosses;
     step->backup->n_accepted_losses = spec_of(p)->n_acceptedlosses;
@@ -75,11 +81,11 @@ static Steps__Step *master_step(const operation_plan_t *p, const char *master,
 }
 
 // Returns the step once it has ended.
-static const Operations__OperationStep *try_on_master(operation_plan_t *p, const char *name,
+static const Operations__OperationStep *try_on_master(operation_plan_t *p, step_key_t key,
                                                       Steps__Step__Action action) {
     Steps__Step *step = master_step(p, p->status->node, action);
     step->silence_ms = FILE_SILENCE_MS;
-    return plan_try(p, name, (step_request_t){.step = step});
+    return plan_try(p, key, (step_request_t){.step = step});
 }
 
 // Each master has its own settings, so none stands in for another: it might not encrypt, or send
@@ -92,9 +98,7 @@ static bool write_file(operation_plan_t *p) {
     return step && (step_has_succeeded(step) || plan_fail(p, "%s", step->message));
 }
 
-static bool needs_no_room(const operation_plan_t *p) {
-    return !step_result(plan_find(p, WRITE_STEP))->present;
-}
+static bool needs_no_room(const operation_plan_t *p) { return !written_file(p).needsroom; }
 
 // After a failure the backup goes on, and its Recording reports what is wrong.
 static bool make_room(operation_plan_t *p) {
@@ -102,13 +106,13 @@ static bool make_room(operation_plan_t *p) {
 }
 
 static bool send_file(operation_plan_t *p) {
-    const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
+    const Operations__WriteResult file = written_file(p);
     const Operations__OperationStep *upload = NULL, *hook = NULL;
-    if (!is_empty(file->repository)) {
+    if (!is_empty(file.repository)) {
         upload = try_on_master(p, UPLOAD_STEP, STEPS__STEP__ACTION__UPLOAD_BACKUP);
         if (!upload) return false;
     }
-    if (file->hook && !(hook = try_on_master(p, HOOK_STEP, STEPS__STEP__ACTION__RUN_HOOK)))
+    if (file.hook && !(hook = try_on_master(p, HOOK_STEP, STEPS__STEP__ACTION__RUN_HOOK)))
         return false;
     if (upload && !step_has_succeeded(upload)) return plan_fail(p, "%s", upload->message);
     if (hook && !step_has_succeeded(hook)) plan_note_failure(p, hook->message);
@@ -128,10 +132,10 @@ static const Operations__OperationVolume *first_running(const operation_plan_t *
 }
 
 static backup_scope_t scope_of(const operation_plan_t *p) {
-    const Operations__StepResult *upload = step_result(plan_find(p, UPLOAD_STEP));
+    const Operations__UploadResult upload = uploaded_file(p);
     return (backup_scope_t){.repository = repository_of(p),
-                            .file_wall_ms = upload->timemillis ? upload->timemillis : INT64_MAX,
-                            .fresh_wall_ms = upload->freshmillis};
+                            .file_wall_ms = upload.reusedmillis ? upload.reusedmillis : INT64_MAX,
+                            .fresh_wall_ms = upload.freshmillis};
 }
 
 // Returns the limit for the copy of the running group, and for all commands of its pods.
@@ -184,23 +188,23 @@ static bool may_create_repository(const Steps__Step *step) {
 
 // Each master with the same backupLocation can give the passwords. But its settings may differ, so
 // only the own one may have a repository created, or older copies deleted.
-// A refusal stays in the status under another name, and the step begins anew.
-static const Operations__OperationStep *try_with_access(operation_plan_t *p, const char *name,
+// A refusal stays in the status under another key, and the step begins anew.
+static const Operations__OperationStep *try_with_access(operation_plan_t *p, step_key_t key,
                                                         Steps__Step *step) {
     const char *own = or_empty(p->status->node);
     const char *master = cluster_ready_node(p->cluster, own) || may_create_repository(step)
                              ? NULL
                              : other_master(p, own);
-    Operations__OperationStep *refused = plan_find(p, name);
+    Operations__OperationStep *refused = plan_find(p, key);
     if (master && step_has_failed_with(refused, ERR_FORBIDDEN) && other_master(p, master)) {
-        refused->name = PLAN_TEXT(p, ASK_STEP "%s", master);
+        step_key_set(p->arena, refused, STEP_KEY(STEP_ID_BACKUP_REFUSED, master));
         master = other_master(p, own);
     }
     Steps__Step *grant = master_step(p, master ? master : own, STEPS__STEP__ACTION__GRANT_ACCESS);
     grant->backup->keeps_all = master != NULL;
     grant->operation = ""; // so that no node keeps its result
     add_running_volumes(p, grant);
-    return plan_try(p, name,
+    return plan_try(p, key,
                     (step_request_t){.step = step, .grant = grant, .limit_ms = share_ms(p)});
 }
 
@@ -216,18 +220,17 @@ static const Operations__OperationStep *copy_group(operation_plan_t *p, const ch
 // Returns the last step of the copy, once it has ended.
 static const Operations__OperationStep *finish_copy(operation_plan_t *p,
                                                     const Operations__OperationStep *copy) {
-    const Operations__StepResult *result = step_result(copy);
-    if (!step_has_succeeded(copy) || !result->n_snapshots || !backup_hooks_have_held(p))
-        return copy;
+    const Operations__CopyResult result = STEP_RESULT(step_result(copy), copy);
+    if (!step_has_succeeded(copy) || !result.n_snapshots || !backup_hooks_have_held(p)) return copy;
     Steps__Step *request =
         plan_node_step(p, or_empty(copy->node), STEPS__STEP__ACTION__FINISH_COPY);
     add_running_volumes(p, request);
-    request->drafts = result->snapshots;
-    request->n_drafts = result->n_snapshots;
+    request->drafts = result.snapshots;
+    request->n_drafts = result.n_snapshots;
     return try_with_access(p, FINISH_STEP, request);
 }
 
-static const char *annotations_of(const operation_plan_t *p, const Operations__StepResult *copy,
+static const char *annotations_of(const operation_plan_t *p, const Operations__CopyResult *copy,
                                   const char *failure) {
     char now[TIME_TEXT_MAX];
     if (failure) return json_printf(p->arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure);
@@ -238,9 +241,9 @@ static const char *annotations_of(const operation_plan_t *p, const Operations__S
                        copy->ownmachine ? "\"true\"" : "null", copy->torn ? "\"true\"" : "null");
 }
 
-static const Operations__OperationStep *annotate(operation_plan_t *p, const char *step,
+static const Operations__OperationStep *annotate(operation_plan_t *p, step_key_t key,
                                                  const char *volume, const char *annotations) {
-    return plan_try(p, step,
+    return plan_try(p, key,
                     (step_request_t){.kind = &persistentvolume_kind,
                                      .name = volume,
                                      .patience_ms = RECORD_MS,
@@ -249,42 +252,42 @@ static const Operations__OperationStep *annotate(operation_plan_t *p, const char
                                                      annotations)});
 }
 
-static const char *describe_copy(const operation_plan_t *p, const Operations__StepResult *copy,
-                                 const Operations__OperationStep *annotated) {
+static const char *describe_copy(const operation_plan_t *p, const Operations__CopyResult *copy,
+                                 const char *note, const Operations__OperationStep *annotated) {
     text_t text = {.arena = p->arena};
     text_addf(&text, "copied, frozen for %lld ms", (long long)copy->frozenmillis);
     if (copy->torn) text_add(&text, ", but NOT of one moment: a program kept writing");
-    if (!is_empty(copy->note)) text_addf(&text, "; %.*s", FAILURE_MAX_BYTES, copy->note);
+    if (!is_empty(note)) text_addf(&text, "; %.*s", FAILURE_MAX_BYTES, note);
     if (!step_has_succeeded(annotated))
         text_addf(&text, "; that is not recorded: %.*s", FAILURE_MAX_BYTES, annotated->message);
     return text_str(&text);
 }
 
 // The status has one for each volume, so it keeps only what the catalog needs.
-static Operations__StepResult *essence_of(arena_t *arena, const Operations__StepResult *copy) {
-    Operations__StepResult *kept = msg_new(arena, &operations__step_result__descriptor);
-    kept->timemillis = copy->timemillis;
-    kept->ownmachine = copy->ownmachine;
-    kept->torn = copy->torn;
-    operation_complete_result(kept);
+static Operations__CopyResult *essence_of(arena_t *arena, const Operations__CopyResult *copy) {
+    Operations__CopyResult *kept = msg_new(arena, &operations__copy_result__descriptor);
+    kept->has_timemillis = (kept->timemillis = copy->timemillis) != 0;
+    kept->has_ownmachine = kept->ownmachine = copy->ownmachine;
+    kept->has_torn = kept->torn = copy->torn;
     return kept;
 }
 
-static bool end_group(operation_plan_t *p, const Operations__StepResult *copy,
+static bool end_group(operation_plan_t *p, const Operations__StepResult *result,
                       const char *failure) {
+    const Operations__CopyResult copy = STEP_RESULT(result, copy);
     PLAN_EACH_VOLUME(p, v)
-    if (is_running(v) && !annotate(p, PLAN_TEXT(p, ANNOTATE "%s", v->name), v->name,
-                                   annotations_of(p, copy, failure)))
+    if (is_running(v) && !annotate(p, STEP_KEY(STEP_ID_ANNOTATE_VOLUME, v->name), v->name,
+                                   annotations_of(p, &copy, failure)))
         return false;
     PLAN_EACH_VOLUME(p, v) {
         if (!is_running(v)) continue;
         const Operations__OperationStep *annotated =
-            plan_find(p, PLAN_TEXT(p, ANNOTATE "%s", v->name));
+            plan_find(p, STEP_KEY(STEP_ID_ANNOTATE_VOLUME, v->name));
         v->state = failure ? OPERATION_FAILED : OPERATION_SUCCEEDED;
-        v->result = failure ? NULL : essence_of(p->arena, copy);
+        v->result = failure ? NULL : essence_of(p->arena, &copy);
         v->message =
             problem_escape(p->arena, failure ? PLAN_TEXT(p, "%.*s", FAILURE_MAX_BYTES, failure)
-                                             : describe_copy(p, copy, annotated));
+                                             : describe_copy(p, &copy, result->note, annotated));
         plan_drop(p, annotated);
     }
     plan_drop(p, plan_find(p, COPY_STEP));
@@ -324,7 +327,7 @@ static bool run_group(operation_plan_t *p, const char *node) {
 static bool record_choices(operation_plan_t *p) {
     size_t at = 0;
     for (const Core__PersistentVolume *volume; (volume = backup_groups_next_choice(p->view, &at));)
-        if (!annotate(p, PLAN_TEXT(p, "record the choice of %s", volume->metadata->name),
+        if (!annotate(p, STEP_KEY(STEP_ID_RECORD_CHOICE, volume->metadata->name),
                       volume->metadata->name,
                       local_volume_opts_out(&volume->base) ? "\"" BACKUP_OPT_OUT_KEY "\":null"
                                                            : "\"" BACKUP_OPT_OUT_KEY
@@ -357,7 +360,8 @@ static bool copy_volumes(operation_plan_t *p) {
         const backup_group_t group = backup_groups_next(p->view, p->status, scope_of(p));
         if (!group.len) break;
         if (may_return(p, group.node))
-            return plan_wait(p, PLAN_TEXT(p, "node %s", group.node->metadata->name));
+            return plan_wait(p, OPERATION_WAIT_NODE,
+                             PLAN_TEXT(p, "node %s", group.node->metadata->name));
         begin_group(p, group);
     }
     note_failed_volumes(p);
@@ -386,8 +390,9 @@ static bool needs_no_verification(const operation_plan_t *p) {
     const Operations__OperationStep *recorded = plan_find(p, RECORD_STEP);
     const bool has_catalog =
         step_has_succeeded(recorded) || step_has_failed_with(recorded, ERR_CORRUPT);
-    return !verifies_only(p) && !(has_catalog && step_result(recorded)->present &&
-                                  streq(or_empty(recorded->node), or_empty(p->status->node)));
+    return !verifies_only(p) &&
+           !(has_catalog && STEP_RESULT(step_result(recorded), record).verificationdue &&
+             streq(or_empty(recorded->node), or_empty(p->status->node)));
 }
 
 // Another master that stands in deletes nothing, since its settings may differ. If none does, the
@@ -418,9 +423,9 @@ static bool verify_copies(operation_plan_t *p) {
 
 // ---- the end ------------------------------------------------------------------------------------
 static bool is_sent(const operation_plan_t *p) {
-    const Operations__StepResult *file = step_result(plan_find(p, WRITE_STEP));
-    return (!file->hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
-           (is_empty(file->repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
+    const Operations__WriteResult file = written_file(p);
+    return (!file.hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
+           (is_empty(file.repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
 }
 
 // A verification that is given up takes nothing from the backup before it.
@@ -452,7 +457,8 @@ static bool record_outcome(operation_plan_t *p) {
     PLAN_EACH_VOLUME(p, v) lacks_copies |= streq(v->state, OPERATION_FAILED);
     step->backup->lacks_copies = lacks_copies && has_failed && is_sent(p);
     const Operations__OperationStep *recorded =
-        plan_try(p, "record the outcome", (step_request_t){.step = step, .patience_ms = RECORD_MS});
+        plan_try(p, STEP_KEY(STEP_ID_RECORD_OUTCOME),
+                 (step_request_t){.step = step, .patience_ms = RECORD_MS});
     if (recorded && !step_has_succeeded(recorded) && !step_was_unreachable(recorded))
         plan_note_failure(p, recorded->message);
     return recorded;
@@ -466,7 +472,8 @@ static bool release(operation_plan_t *p) {
     if (CANARY(BACKUP_SKIPS_UNLOCK)) return true;
     if (!backup_hooks_end(p, share_ms(p)) || !record_outcome(p)) return false;
     const char *node = backup_hooks_drop_done(p);
-    return !node || plan_wait(p, PLAN_TEXT(p, "node %s, to run " BACKUP_HOOK_AFTER, node));
+    return !node || plan_wait(p, OPERATION_WAIT_NODE,
+                              PLAN_TEXT(p, "node %s, to run " BACKUP_HOOK_AFTER, node));
 }
 
 static void report(const operation_plan_t *p, problems_t *out) {

@@ -21,9 +21,8 @@ const char *move_claim(const Operations__OperationVolume *v) {
     return slash ? slash + 1 : "";
 }
 
-const char *move_step_name(const operation_plan_t *p, const char *verb,
-                           const Operations__OperationVolume *v) {
-    return PLAN_TEXT(p, "%s claim %s", verb, move_claim(v));
+step_key_t move_key(step_id_t id, const Operations__OperationVolume *v) {
+    return STEP_KEY(id, move_claim(v));
 }
 
 Steps__Step *move_step(const operation_plan_t *p, const char *node, Steps__Step__Action action,
@@ -80,13 +79,13 @@ static bool refuse_other_move(operation_plan_t *p, const Operations__OperationVo
 }
 
 bool move_mark_take(operation_plan_t *p, const Operations__OperationVolume *v) {
-    const char *name = move_step_name(p, "mark", v);
+    const step_key_t key = move_key(STEP_ID_MARK, v);
     const Core__PersistentVolume *volume = move_volume(p, v);
     if (!volume) return false;
-    const bool is_free = !*mark_in(volume) && !step_has_succeeded(plan_find(p, name));
+    const bool is_free = !*mark_in(volume) && !step_has_succeeded(plan_find(p, key));
     if (!is_on(p, volume, v->node) || !(is_free || has_own_mark(p, v, volume, FENCE_OF_MOVE)))
         return refuse_other_move(p, v);
-    return plan_do(p, name,
+    return plan_do(p, key,
                    marking(p, volume, mark_of(p, v->node, move_spec(p)->node, FENCE_OF_MOVE)));
 }
 
@@ -115,7 +114,7 @@ bool move_mark_switch(operation_plan_t *p, const Operations__OperationVolume *v)
         json_addf(&spec, ",'storageClassName':'" REPLICATED_CLASS
                          "','csi':{'driver':'" REPLICATED_DRIVER "'}");
     }
-    return plan_do(p, move_step_name(p, "switch", v),
+    return plan_do(p, move_key(STEP_ID_SWITCH, v),
                    patch_of(p, volume, text_str(&annotations), spec.at));
 }
 
@@ -133,14 +132,14 @@ static bool is_releasing(const operation_plan_t *p) {
 }
 
 // An earlier move that cannot be ended makes this one fail. Releasing then repeats the step.
-static const Operations__OperationStep *release_step(operation_plan_t *p, const move_release_t *r,
-                                                     const char *verb, step_request_t request) {
+static const Operations__OperationStep *release_step(operation_plan_t *p, step_key_t key,
+                                                     step_request_t request) {
     request.must_succeed = is_releasing(p);
-    return plan_do(p, move_step_name(p, verb, r->v), request);
+    return plan_do(p, key, request);
 }
 
-static const char *verb_of(const operation_plan_t *p, const move_release_t *r, const char *verb) {
-    return r->fence == FENCE_OF_RELEASE ? verb : PLAN_TEXT(p, "%s the earlier move of", verb);
+static step_key_t release_key(const move_release_t *r, step_id_t own, step_id_t earlier) {
+    return move_key(r->fence == FENCE_OF_RELEASE ? own : earlier, r->v);
 }
 
 // Only the volume's node affinity says which folder is current.
@@ -153,7 +152,7 @@ static bool has_moved(const operation_plan_t *p, const move_release_t *r) {
 
 // The claim may be deleted, so a failure does not count.
 static bool select_node(operation_plan_t *p, const move_release_t *r) {
-    return plan_try(p, move_step_name(p, verb_of(p, r, "record the node of"), r->v),
+    return plan_try(p, release_key(r, STEP_ID_RECORD_NODE, STEP_ID_EARLIER_RECORD_NODE),
                     (step_request_t){.kind = &persistentvolumeclaim_kind,
                                      .ns = move_spec(p)->namespace_,
                                      .name = move_claim(r->v),
@@ -165,20 +164,20 @@ static bool select_node(operation_plan_t *p, const move_release_t *r) {
 }
 
 static bool end_fence(operation_plan_t *p, const move_release_t *r) {
-    const char *verb = verb_of(p, r, "release");
-    if (step_has_succeeded(plan_find(p, move_step_name(p, verb, r->v))) ||
-        !object_list_find(p->cluster->nodes, "", r->from))
+    const step_key_t key = release_key(r, STEP_ID_RELEASE, STEP_ID_EARLIER_RELEASE);
+    if (step_has_succeeded(plan_find(p, key)) || !object_list_find(p->cluster->nodes, "", r->from))
         return true;
     if (CANARY(MOVE_KEEPS_FENCE) && !has_moved(p, r)) return true;
     if (!cluster_ready_node(p->cluster, r->from))
         return is_releasing(p)
-                   ? plan_wait(p, PLAN_TEXT(p, "node %s, to release claim %s", r->from,
-                                            move_claim(r->v)))
+                   ? plan_wait(p, OPERATION_WAIT_NODE,
+                               PLAN_TEXT(p, "node %s, to release claim %s", r->from,
+                                         move_claim(r->v)))
                    : plan_fail(p, "an earlier move of claim %s can end only when node %s is Ready",
                                move_claim(r->v), r->from);
     Steps__Step *step = move_step(p, r->from, STEPS__STEP__ACTION__RELEASE, r->volume, r->fence);
     step->move->has_moved = has_moved(p, r);
-    return release_step(p, r, verb, (step_request_t){.step = step});
+    return release_step(p, key, (step_request_t){.step = step});
 }
 
 // A complete copy would grow old, and a later restore would offer it. It stays if it is the only
@@ -187,43 +186,43 @@ static bool drop_copy(operation_plan_t *p, const move_release_t *r) {
     const Operations__OperationStep *old = NULL;
     if (!cluster_ready_node(p->cluster, r->to)) return true;
     if (!streq(r->from, r->to) &&
-        !(old = plan_try(p, move_step_name(p, verb_of(p, r, "check the folder of"), r->v),
+        !(old = plan_try(p, release_key(r, STEP_ID_CHECK_FOLDER, STEP_ID_EARLIER_CHECK_FOLDER),
                          (step_request_t){.step = move_step(p, r->from, STEPS__STEP__ACTION__ADMIT,
                                                             r->volume, r->fence),
                                           .patience_ms = DROP_PATIENCE_MS})))
         return false;
     Steps__Step *step = move_step(p, r->to, STEPS__STEP__ACTION__DROP, r->volume, r->fence);
-    step->move->is_left = step_has_succeeded(old) && step_result(old)->present;
-    return plan_try(p, move_step_name(p, verb_of(p, r, "drop the copy of"), r->v),
+    step->move->is_left = step_has_succeeded(old) && STEP_RESULT(step_result(old), admit).hasfolder;
+    return plan_try(p, release_key(r, STEP_ID_DROP_COPY, STEP_ID_EARLIER_DROP_COPY),
                     (step_request_t){.step = step, .patience_ms = DROP_PATIENCE_MS});
 }
 
 // The first write keeps a switch that is still on its way from succeeding later.
 static bool release(operation_plan_t *p, const move_release_t *r) {
-    const char *take = verb_of(p, r, "take back"), *mark = mark_of(p, r->from, r->to, r->fence);
+    const step_key_t take = release_key(r, STEP_ID_TAKE_BACK, STEP_ID_EARLIER_TAKE_BACK);
+    const char *mark = mark_of(p, r->from, r->to, r->fence);
     if (!streq(mark_in(r->volume), mark)) {
         // After this move has had the mark, it has removed it, or another move has taken it.
-        if (step_has_succeeded(plan_find(p, move_step_name(p, take, r->v)))) return true;
-        (void)release_step(p, r, take, marking(p, r->volume, mark));
+        if (step_has_succeeded(plan_find(p, take))) return true;
+        (void)release_step(p, take, marking(p, r->volume, mark));
         return false;
     }
-    if (!step_has_succeeded(plan_find(p, move_step_name(p, take, r->v)))) {
-        plan_drop(p, plan_find(p, move_step_name(p, take, r->v))); // its answer is lost or late
-        (void)plan_add_done(p, move_step_name(p, take, r->v));
+    if (!step_has_succeeded(plan_find(p, take))) {
+        plan_drop(p, plan_find(p, take)); // its answer is lost or late
+        (void)plan_add_done(p, take);
     }
     if ((has_moved(p, r) && !select_node(p, r)) || !end_fence(p, r)) return false;
     if (!has_moved(p, r) && !r->keeps_partial && !drop_copy(p, r)) return false;
-    return release_step(p, r, verb_of(p, r, "unmark"),
+    return release_step(p, release_key(r, STEP_ID_UNMARK, STEP_ID_EARLIER_UNMARK),
                         patch_of(p, r->volume, "\"" ANNOTATION_MOVING "\":null", ""));
 }
 
 static const char *describe_end(const operation_plan_t *p, const move_release_t *r) {
-    const Operations__OperationStep *dropped =
-        plan_find(p, move_step_name(p, "drop the copy of", r->v));
-    const char *note = step_result(plan_find(p, move_step_name(p, "release", r->v)))->note;
+    const Operations__OperationStep *dropped = plan_find(p, move_key(STEP_ID_DROP_COPY, r->v));
+    const char *note = step_result(plan_find(p, move_key(STEP_ID_RELEASE, r->v)))->note;
     if (has_moved(p, r))
         return PLAN_TEXT(p, "is on %s%s%s%s", r->to,
-                         plan_find(p, move_step_name(p, "place", r->v)) ? ", verified" : "",
+                         plan_find(p, move_key(STEP_ID_PLACE, r->v)) ? ", verified" : "",
                          is_empty(note) ? "" : "; ", or_empty(note));
     return step_has_succeeded(dropped)
                ? PLAN_TEXT(p, "stays on %s", r->from)
@@ -232,8 +231,8 @@ static const char *describe_end(const operation_plan_t *p, const move_release_t 
 
 // Only the status still names the folder of a deleted volume. A node that is away is not awaited,
 // since no pod needs that volume.
-static bool try_on_deleted(operation_plan_t *p, const Operations__OperationVolume *v,
-                           const char *verb, const char *node, Steps__Step__Action action) {
+static bool try_on_deleted(operation_plan_t *p, const Operations__OperationVolume *v, step_id_t id,
+                           const char *node, Steps__Step__Action action) {
     if (is_empty(v->folder) || !cluster_ready_node(p->cluster, node)) return true;
     Steps__Step *step = plan_node_step(p, node, action);
     step->volumes = ARENA_ARRAY(p->arena, Steps__Volume *, 1);
@@ -242,20 +241,20 @@ static bool try_on_deleted(operation_plan_t *p, const Operations__OperationVolum
     step->volumes[0]->claim = or_empty(v->claim);
     step->move = msg_new(p->arena, &steps__move__descriptor);
     step->move->fence = p->status->fence + FENCE_OF_RELEASE;
-    const Operations__OperationStep *switched = plan_find(p, move_step_name(p, "switch", v));
+    const Operations__OperationStep *switched = plan_find(p, move_key(STEP_ID_SWITCH, v));
     step->move->is_left = !switched;
     step->move->has_moved = step_has_succeeded(switched);
-    return plan_try(p, move_step_name(p, verb, v),
+    return plan_try(p, move_key(id, v),
                     (step_request_t){.step = step, .patience_ms = DROP_PATIENCE_MS});
 }
 
 static bool release_deleted(operation_plan_t *p, Operations__OperationVolume *v) {
     const char *to = move_spec(p)->node;
-    if (!try_on_deleted(p, v, "drop the copy of", to, STEPS__STEP__ACTION__DROP) ||
-        !try_on_deleted(p, v, "release", v->node, STEPS__STEP__ACTION__RELEASE))
+    if (!try_on_deleted(p, v, STEP_ID_DROP_COPY, to, STEPS__STEP__ACTION__DROP) ||
+        !try_on_deleted(p, v, STEP_ID_RELEASE, v->node, STEPS__STEP__ACTION__RELEASE))
         return false;
     v->state = OPERATION_FAILED;
-    v->message = step_has_succeeded(plan_find(p, move_step_name(p, "drop the copy of", v)))
+    v->message = step_has_succeeded(plan_find(p, move_key(STEP_ID_DROP_COPY, v)))
                      ? "was deleted"
                      : PLAN_TEXT(p, "was deleted; a copy of its data may stay on %s", to);
     return true;
@@ -267,8 +266,7 @@ bool move_mark_release(operation_plan_t *p, Operations__OperationVolume *v) {
                               .from = v->node,
                               .to = move_spec(p)->node,
                               .fence = FENCE_OF_RELEASE};
-    if (!streq(or_empty(v->state), OPERATION_RUNNING) ||
-        !plan_find(p, move_step_name(p, "mark", v)))
+    if (!streq(or_empty(v->state), OPERATION_RUNNING) || !plan_find(p, move_key(STEP_ID_MARK, v)))
         return true;
     if (!r.volume) return release_deleted(p, v);
     const bool is_own = !*mark_in(r.volume) || has_own_mark(p, v, r.volume, FENCE_OF_MOVE) ||
@@ -286,8 +284,9 @@ bool move_mark_release_earlier(operation_plan_t *p, Operations__OperationVolume 
     const bool is_there = streq(v->node, move_spec(p)->node) && !volume_is_replicated(volume);
     if (!*mark && !is_there) return true;
     move_release_t r = {.v = v, .volume = volume, .fence = FENCE_OF_EARLIER_MOVE};
-    if (is_releasing(p) && (!plan_find(p, move_step_name(p, verb_of(p, &r, "take back"), v)) ||
-                            plan_find(p, move_step_name(p, "mark", v))))
+    if (is_releasing(p) &&
+        (!plan_find(p, release_key(&r, STEP_ID_TAKE_BACK, STEP_ID_EARLIER_TAKE_BACK)) ||
+         plan_find(p, move_key(STEP_ID_MARK, v))))
         return true;
     r.from = strsep(&mark, " ");
     r.to = strsep(&mark, " ");

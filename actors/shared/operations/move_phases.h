@@ -18,9 +18,8 @@ static inline const Operations__VolumeMoveSpec *move_spec(const operation_plan_t
 const Core__PersistentVolume *move_volume(operation_plan_t *p,
                                           const Operations__OperationVolume *v);
 const char *move_claim(const Operations__OperationVolume *v); // without its namespace
-// Returns the name of a step: "VERB claim NAME".
-const char *move_step_name(const operation_plan_t *p, const char *verb,
-                           const Operations__OperationVolume *v);
+// Returns the key of a step whose subject is that claim.
+step_key_t move_key(step_id_t id, const Operations__OperationVolume *v);
 Steps__Step *move_step(const operation_plan_t *p, const char *node, Steps__Step__Action action,
                        const Core__PersistentVolume *volume, move_fence_t fence);
 // These are steps; they return true when they are done.

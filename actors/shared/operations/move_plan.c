@@ -26,16 +26,14 @@ enum {
     STRAYS_MAX = 20,            // a pod that names its node returns for ever
 };
 
-#define STRAY_STEP "delete the waiting pod "
-
 // Only volumes that change their node by a copy or by a switch are measured.
 static const Operations__OperationStep *measured(const operation_plan_t *p,
                                                  const Operations__OperationVolume *v) {
-    return plan_find(p, move_step_name(p, "measure", v));
+    return plan_find(p, move_key(STEP_ID_MEASURE, v));
 }
 
 static bool is_copied(const operation_plan_t *p, const Operations__OperationVolume *v) {
-    return step_result(measured(p, v))->present;
+    return STEP_RESULT(step_result(measured(p, v)), measure).hasfolder;
 }
 
 static bool any_is_measured(const operation_plan_t *p) {
@@ -72,9 +70,8 @@ static step_request_t deletion_of(const Core__Pod *pod) {
                             .uid = pod->metadata->uid};
 }
 
-static const char *pod_step_name(const operation_plan_t *p, const char *prefix,
-                                 const Core__Pod *pod) {
-    return PLAN_TEXT(p, "%s%s (%s)", prefix, pod->metadata->name, pod->metadata->uid);
+static step_key_t pod_key(step_id_t id, const Core__Pod *pod) {
+    return STEP_KEY(id, pod->metadata->name, pod->metadata->uid);
 }
 
 // ---- Checking -----------------------------------------------------------------------------------
@@ -103,7 +100,7 @@ static bool try_successors(operation_plan_t *p) {
         const Core__Pod *pod = pods.at[i];
         if (pod->metadata->deletiontimestamp) continue;
         const Operations__OperationStep *step =
-            plan_try(p, PLAN_TEXT(p, "try the successor of pod %s", pod->metadata->name),
+            plan_try(p, STEP_KEY(STEP_ID_TRY_SUCCESSOR, pod->metadata->name),
                      (step_request_t){.kind = &pod_kind,
                                       .dry_run = &move_pods_successor(p->arena, pod)->base});
         if (!step) return false;
@@ -116,10 +113,10 @@ static bool try_successors(operation_plan_t *p) {
     return true;
 }
 
-static const Operations__StepResult *ask_node(void *arg, const char *name, Steps__Step *step) {
+static const Operations__StepResult *ask_node(void *arg, step_key_t key, Steps__Step *step) {
     operation_plan_t *p = arg;
     step->operation = p->view->op->metadata->uid;
-    const Operations__OperationStep *done = plan_do(p, name, (step_request_t){.step = step});
+    const Operations__OperationStep *done = plan_do(p, key, (step_request_t){.step = step});
     return done ? step_result(done) : NULL;
 }
 
@@ -154,8 +151,8 @@ static bool check(operation_plan_t *p) {
 
 // ---- the copy -----------------------------------------------------------------------------------
 static const Operations__OperationStep *
-on_node(operation_plan_t *p, const Operations__OperationVolume *v, const char *verb,
-        const char *node, Steps__Step__Action action, Steps__Move__Pass pass) {
+on_node(operation_plan_t *p, const Operations__OperationVolume *v, step_key_t key, const char *node,
+        Steps__Step__Action action, Steps__Move__Pass pass) {
     const Operations__VolumeMoveSpec *spec = move_spec(p);
     const Core__PersistentVolume *volume = move_volume(p, v);
     if (!volume) return NULL;
@@ -167,23 +164,26 @@ on_node(operation_plan_t *p, const Operations__OperationVolume *v, const char *v
     for (size_t i = 0; i < LENGTH_OF(steps) && steps[i]; i++) {
         steps[i]->move->pass = pass;
         steps[i]->silence_ms =
-            SILENCE_MS + step_result(measured(p, v))->bytes / SLOW_DISK_BYTES_PER_MS;
+            SILENCE_MS +
+            STEP_RESULT(step_result(measured(p, v)), measure).bytes / SLOW_DISK_BYTES_PER_MS;
         if (spec->replicate && streq(steps[i]->node, spec->node)) // the new copy is a sized one
             steps[i]->volumes[0]->bytes = quantity_value(volume_size(volume));
     }
-    return plan_do(p, move_step_name(p, verb, v), request);
+    return plan_do(p, key, request);
 }
 
 static const Operations__OperationStep *sync_files(operation_plan_t *p,
                                                    const Operations__OperationVolume *v,
-                                                   const char *verb, Steps__Move__Pass pass) {
-    return on_node(p, v, verb, v->node, STEPS__STEP__ACTION__SEND, pass);
+                                                   step_key_t key, Steps__Move__Pass pass) {
+    return on_node(p, v, key, v->node, STEPS__STEP__ACTION__SEND, pass);
 }
 
 static bool copy_live(operation_plan_t *p) {
     PLAN_EACH_VOLUME(p, v) if (measured(p, v) && !move_mark_take(p, v)) return false;
     PLAN_EACH_VOLUME(p, v)
-    if (is_copied(p, v) && !sync_files(p, v, "copy", STEPS__MOVE__PASS__LIVE)) return false;
+    if (is_copied(p, v) &&
+        !sync_files(p, v, move_key(STEP_ID_COPY_LIVE, v), STEPS__MOVE__PASS__LIVE))
+        return false;
     return true;
 }
 
@@ -206,19 +206,20 @@ static bool stop_pods(operation_plan_t *p) {
     if (!any_is_measured(p)) return true;
     PLAN_EACH_VOLUME(p, v)
     if (measured(p, v) &&
-        !(move_mark_take(p, v) && on_node(p, v, "fence", v->node, STEPS__STEP__ACTION__FENCE, 0)))
+        !(move_mark_take(p, v) &&
+          on_node(p, v, move_key(STEP_ID_FENCE, v), v->node, STEPS__STEP__ACTION__FENCE, 0)))
         return false;
     const move_pod_list_t pods = list_pods(p, true);
-    if (!plan_find(p, "check the pods")) {
+    if (!plan_find(p, STEP_KEY(STEP_ID_CHECK_PODS))) {
         if (!check_pods_again(p)) return false;
-        (void)plan_add_done(p, "check the pods");
+        (void)plan_add_done(p, STEP_KEY(STEP_ID_CHECK_PODS));
         for (size_t i = 0; i < pods.len; i++)
-            (void)plan_add_done(p, pod_step_name(p, "find pod ", pods.at[i]));
+            (void)plan_add_done(p, pod_key(STEP_ID_FIND_POD, pods.at[i]));
     }
     const Core__Pod *ending = NULL;
     for (size_t i = 0; i < pods.len; i++) {
-        if (!plan_find(p, pod_step_name(p, "find pod ", pods.at[i]))) continue;
-        if (!plan_do(p, pod_step_name(p, "delete pod ", pods.at[i]), deletion_of(pods.at[i])))
+        if (!plan_find(p, pod_key(STEP_ID_FIND_POD, pods.at[i]))) continue;
+        if (!plan_do(p, pod_key(STEP_ID_DELETE_POD, pods.at[i]), deletion_of(pods.at[i])))
             return false;
         ending = pods.at[i];
     }
@@ -229,15 +230,17 @@ static bool stop_pods(operation_plan_t *p) {
 }
 
 static bool complete_copy(operation_plan_t *p, const Operations__OperationVolume *v) {
-    if (!sync_files(p, v, "copy the changes of", STEPS__MOVE__PASS__LAST)) return false;
+    if (!sync_files(p, v, move_key(STEP_ID_COPY_CHANGES, v), STEPS__MOVE__PASS__LAST)) return false;
     for (int i = 0; i < CHECKS_MAX; i++) {
         // rsync never separates two names that were one file in an earlier pass.
-        if (i == CHECKS_MAX / 2 && !sync_files(p, v, "copy the links of", STEPS__MOVE__PASS__LINKS))
+        if (i == CHECKS_MAX / 2 &&
+            !sync_files(p, v, move_key(STEP_ID_COPY_LINKS, v), STEPS__MOVE__PASS__LINKS))
             return false;
-        const Operations__OperationStep *compared =
-            sync_files(p, v, i ? PLAN_TEXT(p, "compare (%d)", i + 1) : "compare",
-                       STEPS__MOVE__PASS__CHECK);
-        if (!compared || step_result(compared)->equal) return compared;
+        const step_key_t key =
+            i ? STEP_KEY(STEP_ID_COMPARE_AGAIN, move_claim(v), PLAN_TEXT(p, "%d", i + 1))
+              : move_key(STEP_ID_COMPARE, v);
+        const Operations__OperationStep *compared = sync_files(p, v, key, STEPS__MOVE__PASS__CHECK);
+        if (!compared || STEP_RESULT(step_result(compared), send).equal) return compared;
     }
     return plan_fail(
         p,
@@ -257,18 +260,18 @@ static bool delete_strays(operation_plan_t *p) {
     const move_pod_list_t pods = list_pods(p, true);
     size_t deleted = 0;
     for (size_t i = 0; i < p->status->n_steps; i++)
-        deleted += has_prefix(or_empty(p->status->steps[i]->name), STRAY_STEP);
+        deleted += step_has_id(p->status->steps[i], STEP_ID_DELETE_STRAY);
     if (deleted > STRAYS_MAX + pods.len) return true;
     for (size_t i = 0; i < pods.len; i++)
         if (!pods.at[i]->metadata->deletiontimestamp && object_controller(&pods.at[i]->base) &&
-            !plan_try(p, pod_step_name(p, STRAY_STEP, pods.at[i]), deletion_of(pods.at[i])))
+            !plan_try(p, pod_key(STEP_ID_DELETE_STRAY, pods.at[i]), deletion_of(pods.at[i])))
             return false;
     plan_cancel_unasked(p);
     return p->quiet_ms >= SCHEDULER_MS || plan_poll(p, POLL_MS);
 }
 
 static bool has_begun_switch(const operation_plan_t *p) {
-    PLAN_EACH_VOLUME(p, v) if (plan_find(p, move_step_name(p, "switch", v))) return true;
+    PLAN_EACH_VOLUME(p, v) if (plan_find(p, move_key(STEP_ID_SWITCH, v))) return true;
     return false;
 }
 
@@ -277,8 +280,8 @@ static bool switch_nodes(operation_plan_t *p) {
     const char *to = move_spec(p)->node;
     PLAN_EACH_VOLUME(p, v)
     if (is_copied(p, v) &&
-        !(on_node(p, v, "clear the place of", to, STEPS__STEP__ACTION__CLEAR, 0) &&
-          on_node(p, v, "place", to, STEPS__STEP__ACTION__PLACE, 0)))
+        !(on_node(p, v, move_key(STEP_ID_CLEAR_PLACE, v), to, STEPS__STEP__ACTION__CLEAR, 0) &&
+          on_node(p, v, move_key(STEP_ID_PLACE, v), to, STEPS__STEP__ACTION__PLACE, 0)))
         return false;
     if (any_is_measured(p) && !has_begun_switch(p) && !cluster_ready_node(p->cluster, to))
         return p->quiet_ms < RETURN_MS ? plan_poll(p, POLL_MS)
@@ -296,7 +299,7 @@ static bool release(operation_plan_t *p) {
         const Core__PersistentVolume *volume = object_list_find(p->cluster->volumes, "", v->name);
         const bool is_unmoved = volume && !volume_is_replicated(volume) &&
                                 !streq(or_empty(v->state), OPERATION_SUCCEEDED) &&
-                                !plan_find(p, move_step_name(p, "switch", v));
+                                !plan_find(p, move_key(STEP_ID_SWITCH, v));
         if (is_unmoved) plan_note_failure(p, PLAN_STEPS_MISSING);
     }
     return true;

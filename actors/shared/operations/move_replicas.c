@@ -34,8 +34,7 @@ static bool reach_primary(operation_plan_t *p, const Operations__OperationVolume
                           const verdict_t *now) {
     const Operations__OperationStep *step = plan_try(
         p,
-        PLAN_TEXT(p, "reach the primary of claim %s in term %lld", move_claim(v),
-                  (long long)now->term),
+        STEP_KEY(STEP_ID_REACH_PRIMARY, move_claim(v), PLAN_TEXT(p, "%lld", (long long)now->term)),
         (step_request_t){.step = plan_node_step(p, now->primary.node, STEPS__STEP__ACTION__STOP),
                          .patience_ms = PRIMARY_PATIENCE_MS});
     if (!step_was_unreachable(step)) return step;
@@ -53,8 +52,8 @@ static void write_verdict(operation_plan_t *p, const Operations__OperationVolume
                     "':'%s'}}}",
                     volume->metadata->resourceversion, verdict_print(p->arena, next));
     if (plan_do(p,
-                PLAN_TEXT(p, "change the copies of claim %s in epoch %lld", move_claim(v),
-                          (long long)now->epoch),
+                STEP_KEY(STEP_ID_CHANGE_COPIES, move_claim(v),
+                         PLAN_TEXT(p, "%lld", (long long)now->epoch)),
                 (step_request_t){.kind = &persistentvolume_kind, .name = v->name, .patch = patch}))
         (void)plan_poll(p, POLL_MS);
 }
@@ -109,9 +108,9 @@ static bool follow_class(operation_plan_t *p, const Operations__OperationVolume 
         object_list_find(p->cluster->claims, ns, move_claim(v));
     if (!claim || !streq(volume_class(volume), REPLICATED_CLASS) ||
         (streq(or_empty(claim_class(claim)), REPLICATED_CLASS) &&
-         !plan_find(p, move_step_name(p, "change the class of", v))))
+         !plan_find(p, move_key(STEP_ID_CHANGE_CLASS, v))))
         return true;
-    return plan_do(p, move_step_name(p, "change the class of", v),
+    return plan_do(p, move_key(STEP_ID_CHANGE_CLASS, v),
                    (step_request_t){.kind = &persistentvolumeclaim_kind,
                                     .ns = ns,
                                     .name = move_claim(v),
@@ -129,7 +128,7 @@ bool move_replicas_hand_over(operation_plan_t *p) {
         if (!volume_is_replicated(move_volume(p, v))) continue;
         v->state = OPERATION_SUCCEEDED;
         v->message = PLAN_TEXT(p, "is served on %s%s", move_spec(p)->node,
-                               plan_find(p, move_step_name(p, "change the class of", v))
+                               plan_find(p, move_key(STEP_ID_CHANGE_CLASS, v))
                                    ? ", and has the class " REPLICATED_CLASS
                                      " now. Change that in its manifest, too"
                                    : "");

@@ -3,13 +3,14 @@
 // The verb uses them to show its plan, and the controller before it acts.
 #pragma once
 #include "actors/shared/operations/operation_view.h"
+#include "actors/shared/steps/step_key.h"
 #include "troupe/steps.pb-c.h"
 
 typedef struct {
     arena_t *arena;
     const Operations__VolumeMoveSpec *spec;
     // Performs a step. Returns NULL if it has no result, which ends the survey.
-    const Operations__StepResult *(*ask)(void *arg, const char *name, Steps__Step *step);
+    const Operations__StepResult *(*ask)(void *arg, step_key_t key, Steps__Step *step);
     void *arg;
     int64_t needed_bytes; // on the new node, for the volumes so far
 } move_survey_t;

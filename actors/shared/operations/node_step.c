@@ -92,6 +92,6 @@ void node_step_end(const node_step_t *step, err_t err, const why_t *why) {
         problem_escape(step->arena,
                        arena_printf(step->arena, "%s%s%s", note,
                                     *note && *warnings.text ? "; " : "", warnings.text));
-    operation_complete_result(step->result);
+    step_result_complete(step->result);
     if (report_fd >= 0) send_report(step->report);
 }

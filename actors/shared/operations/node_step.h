@@ -1,5 +1,6 @@
 // node_step - one step of steps.proto, as the code on a node sees it, and its reports.
 #pragma once
+#include "actors/shared/steps/step_result.h"
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
 #include "troupe/steps.pb-c.h"
@@ -18,6 +19,9 @@ typedef struct {
     Steps__Report *report;          // the last one
     Operations__StepResult *result; // that of `report`
 } node_step_t;
+
+// Returns the typed result of the step, such as `measure`.
+#define NODE_STEP_RESULT(step, member) STEP_RESULT_EDIT((step)->arena, (step)->result, member)
 
 node_step_t node_step_new(arena_t *arena, step_node_t node, const Steps__Step *request);
 // Continues in a second process, which ends with this one. The kubelet waits for a child that it

@@ -3,17 +3,24 @@
 // A phase is a function that is called again and again. It names its steps in order, and returns
 // false at the first one that has not succeeded:
 //
-//     if (!plan_do(p, "fence", fence)) return false;
+//     if (!plan_do(p, STEP_KEY(STEP_ID_FENCE, claim), fence)) return false;
 //     if (has_pods(p)) return plan_poll(p, 100);
-//     return plan_do(p, "copy", copy);
+//     return plan_do(p, STEP_KEY(STEP_ID_COPY_LIVE, claim), copy);
 //
-// A step that has ended is not performed again: its name finds it in the status.
+// A step that has ended is not performed again: its key finds it in the status.
 #pragma once
 #include "actors/shared/operations/operation_plan.h"
 #include "actors/shared/problems/problem.h"
+#include "actors/shared/steps/step_key.h"
+#include "actors/shared/steps/step_result.h"
 #include "runtime/base/canary.h"
 
 enum { LOCK_REPOSITORY = 1, LOCK_VOLUMES = 2, LOCK_MACHINES = 4 };
+
+typedef struct {
+    const char *reason; // OPERATION_WAIT_…; NULL: the phase does not wait
+    const char *what;   // for people
+} operation_wait_t;
 
 typedef struct {
     const operation_view_t *view;
@@ -24,7 +31,7 @@ typedef struct {
     // The results of the phase:
     const Operations__OperationStep *asked; // the running step that it has named
     step_request_t request;
-    const char *waiting_for;
+    operation_wait_t wait;
     int64_t again_ms;
     bool gives_up;
 } operation_plan_t;
@@ -44,24 +51,25 @@ typedef struct {
 } operation_type_t;
 extern const operation_type_t backup_type, move_type, restore_type, upgrade_type;
 
-#define PLAN_STOP_STEP "stop the last step" // the first one of Releasing, if its node is Ready
+// The first step of Releasing, if its node is Ready.
+#define PLAN_STOP_STEP STEP_KEY(STEP_ID_STOP_LAST)
 
 // ---- steps (operation_steps.c) ------------------------------------------------------------------
 Steps__Step *plan_node_step(const operation_plan_t *p, const char *node,
                             Steps__Step__Action action);
 // Returns the step if it has begun, else NULL.
-Operations__OperationStep *plan_find(const operation_plan_t *p, const char *name);
+Operations__OperationStep *plan_find(const operation_plan_t *p, step_key_t key);
 // Begins the step if it is new. Returns it once it has succeeded or failed, else NULL.
-const Operations__OperationStep *plan_try(operation_plan_t *p, const char *name,
+const Operations__OperationStep *plan_try(operation_plan_t *p, step_key_t key,
                                           step_request_t request);
 // The same, but a failure gives the operation up, and returns NULL.
-const Operations__OperationStep *plan_do(operation_plan_t *p, const char *name,
+const Operations__OperationStep *plan_do(operation_plan_t *p, step_key_t key,
                                          step_request_t request);
 // Sets `node` of the status to the named master, or to the only one. `why_named` explains a
 // failure.
 bool plan_choose_master(operation_plan_t *p, const char *named, const char *why_named);
 // Adds a step that has nothing to do.
-Operations__OperationStep *plan_add_done(operation_plan_t *p, const char *name);
+Operations__OperationStep *plan_add_done(operation_plan_t *p, step_key_t key);
 void plan_drop(operation_plan_t *p, const Operations__OperationStep *step);
 bool step_has_succeeded(const Operations__OperationStep *step); // it may be NULL
 bool step_has_failed_with(const Operations__OperationStep *step, err_t err);
@@ -77,7 +85,8 @@ void plan_cancel_unasked(operation_plan_t *p);
 
 // ---- other results; all return false ------------------------------------------------------------
 bool plan_poll(operation_plan_t *p, int64_t again_ms); // it keeps its locks
-bool plan_wait(operation_plan_t *p, const char *what); // others may run meanwhile
+// Other operations may run meanwhile.
+bool plan_wait(operation_plan_t *p, const char *reason, const char *what);
 PRINTF_LIKE(2, 3) bool plan_fail(operation_plan_t *p, const char *format, ...);
 // Records a failure, but the operation goes on.
 void plan_note_failure(operation_plan_t *p, const char *cause);

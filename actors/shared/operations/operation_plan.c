@@ -1,5 +1,6 @@
 #include "actors/shared/operations/operation_plan.h"
 #include "actors/shared/operations/operation_phases.h"
+#include "actors/shared/previous/worded_status.h"
 #include "runtime/api/helpers/troupe/run_once.h"
 #include "runtime/api/message/msg.h"
 
@@ -38,19 +39,23 @@ static unsigned held_locks(const operation_t *op) {
 bool operation_holds_machines(const operation_t *op) { return held_locks(op) & LOCK_MACHINES; }
 
 // Releasing waits for no lock: until it is done, a database may be locked or a pod stopped.
-static const char *find_blocker(const operation_view_t *v, const operation_phase_t *phase) {
+static operation_wait_t find_blocker(const operation_view_t *v, const operation_phase_t *phase) {
     const unsigned needed = phase->locks & ~held_locks(v->op);
     if (!needed || streq(phase->name, OPERATION_RELEASING) || CANARY(OPERATIONS_IGNORE_LOCKS))
-        return NULL;
+        return (operation_wait_t){};
     for (size_t i = 0; i < v->operations.len; i++) {
         const operation_t *other = (const operation_t *)v->operations.at[i];
         if (!streq(other->metadata->uid, v->op->metadata->uid) && held_locks(other) & needed)
-            return operation_name(v->arena, other);
+            return (operation_wait_t){.reason = OPERATION_WAIT_OPERATION,
+                                      .what = operation_name(v->arena, other)};
     }
     if (needed & LOCK_MACHINES && v->rotation)
-        return arena_printf(v->arena, "`troupe rotate` on %s",
-                            problem_escape(v->arena, v->rotation));
-    return v->acquirer;
+        return (operation_wait_t){.reason = OPERATION_WAIT_ROTATION,
+                                  .what = arena_printf(v->arena, "`troupe rotate` on %s",
+                                                       problem_escape(v->arena, v->rotation))};
+    if (v->acquirer)
+        return (operation_wait_t){.reason = OPERATION_WAIT_OPERATION, .what = v->acquirer};
+    return (operation_wait_t){};
 }
 
 // ---- ends ---------------------------------------------------------------------------------------
@@ -152,8 +157,8 @@ static void run_phases(operation_plan_t *p, const operation_phase_t *phase) {
     for (; phase; phase = next_phase(p, phase)) {
         p->status->phase = phase->name;
         if (p->gives_up || (phase->is_skipped && phase->is_skipped(p))) continue;
-        p->waiting_for = find_blocker(p->view, phase);
-        if (p->waiting_for) return;
+        p->wait = find_blocker(p->view, phase);
+        if (p->wait.reason) return;
         if (streq(phase->name, OPERATION_RELEASING) && !stop_cancelled_step(p)) return;
         if (!phase->run(p) && !p->gives_up) return;
     }
@@ -172,8 +177,9 @@ static void begin(operation_plan_t *p) {
 }
 
 operation_decision_t operation_decide(const operation_view_t *v) {
-    const Operations__OperationStatus *stored = operation_status(v->op);
     if (operation_has_ended(v->op)) return (operation_decision_t){0};
+    const Operations__OperationStatus *stored =
+        previous_status_read(v->arena, operation_status(v->op));
     operation_plan_t p = {.view = v,
                           .arena = v->arena,
                           .cluster = &v->cluster,
@@ -190,9 +196,10 @@ operation_decision_t operation_decide(const operation_view_t *v) {
         check_goes_on(&p, phase);
         run_phases(&p, phase);
         plan_cancel_unasked(&p);
-        p.status->waitingfor = p.waiting_for;
+        p.status->waitingreason = p.wait.reason;
+        p.status->waitingfor = p.wait.what;
     }
-    assert(!p.asked || !p.waiting_for);
+    assert(!p.asked || !p.wait.reason);
     const operation_t next = {.base = v->op->base, .status = p.status};
     const Operations__OperationStep *running = operation_running_step(v->op);
     const bool is_stored = p.asked && running && running->number == p.asked->number;
@@ -202,7 +209,7 @@ operation_decision_t operation_decide(const operation_view_t *v) {
         .number = is_stored ? running->number : 0,
         .request = p.request,
         .again_ms =
-            p.asked || (p.waiting_for && (v->acquirer || v->rotation)) ? STEP_POLL_MS : p.again_ms};
+            p.asked || (p.wait.reason && (v->acquirer || v->rotation)) ? STEP_POLL_MS : p.again_ms};
 }
 
 // ---- old ones -----------------------------------------------------------------------------------

@@ -44,10 +44,8 @@ static Operations__OperationStep *running_step(const operation_plan_t *p) {
     return has_state(last, OPERATION_RUNNING) ? last : NULL;
 }
 
-Operations__OperationStep *plan_find(const operation_plan_t *p, const char *name) {
-    for (size_t i = p->status->n_steps; i-- > 0;)
-        if (streq(or_empty(p->status->steps[i]->name), name)) return p->status->steps[i];
-    return NULL;
+Operations__OperationStep *plan_find(const operation_plan_t *p, step_key_t key) {
+    return step_key_find(p->status, key);
 }
 
 // Returns a copy of the array with room for one more pointer.
@@ -75,13 +73,13 @@ void plan_cancel_unasked(operation_plan_t *p) {
     if (step && step != p->asked) end_step(p, step, OPERATION_CANCELLED, "");
 }
 
-Operations__OperationStep *plan_add_done(operation_plan_t *p, const char *name) {
+Operations__OperationStep *plan_add_done(operation_plan_t *p, step_key_t key) {
     Operations__OperationStatus *s = p->status;
     Operations__OperationStep *step = msg_new(p->arena, &operations__operation_step__descriptor);
     plan_cancel_unasked(p);
     s->has_laststep = step->has_number = true;
     step->number = ++s->laststep;
-    step->name = name;
+    step_key_set(p->arena, step, key);
     step->state = OPERATION_SUCCEEDED;
     s->steps = grown(p->arena, s->steps, s->n_steps);
     return s->steps[s->n_steps++] = step;
@@ -109,9 +107,7 @@ void plan_take_progress(operation_plan_t *p) {
     }
     if (!known->has_ended || !known->result) return;
     step->result = msg_dup(p->arena, &known->result->base);
-    step->result->note = problem_escape(p->arena, step->result->note);
-    step->result->repository = problem_escape(p->arena, step->result->repository);
-    if (step->result->backup) step->result->backup = problem_escape(p->arena, step->result->backup);
+    step_result_escape(p->arena, step->result);
     // A Restore drops its steps, so only its notes reach the user.
     if (p->view->op->base.descriptor == restore_type.type && !is_empty(known->result->note))
         restore_note(p, "Warning of node %s: %s", or_empty(step->node), known->result->note);
@@ -126,10 +122,10 @@ Steps__Step *plan_node_step(const operation_plan_t *p, const char *node,
     return step;
 }
 
-static Operations__OperationStep *begin_step(operation_plan_t *p, const char *name,
+static Operations__OperationStep *begin_step(operation_plan_t *p, step_key_t key,
                                              const step_request_t *request) {
     const Api__PodExec *command = request->command;
-    Operations__OperationStep *step = plan_add_done(p, name);
+    Operations__OperationStep *step = plan_add_done(p, key);
     step->state = OPERATION_RUNNING;
     step->node = request->step ? request->step->node : NULL;
     if (command)
@@ -144,23 +140,24 @@ static bool is_out_of_patience(const operation_plan_t *p, const Operations__Oper
                (request->patience_ms ? request->patience_ms : PATIENCE_MS);
 }
 
-const Operations__OperationStep *plan_try(operation_plan_t *p, const char *name,
+const Operations__OperationStep *plan_try(operation_plan_t *p, step_key_t key,
                                           step_request_t request) {
-    Operations__OperationStep *step = plan_find(p, name);
+    Operations__OperationStep *step = plan_find(p, key);
     if (has_state(step, OPERATION_RUNNING) && is_out_of_patience(p, step, &request)) {
         fail_step(p, step, p->view->step.err, p->view->step.text);
         if (err_is_retryable(p->view->step.err)) step->reason = UNREACHABLE;
     }
     const bool repeats = request.must_succeed && has_state(step, OPERATION_FAILED);
     if (repeats && p->quiet_ms < RETRY_MS) {
-        plan_wait(p, PLAN_TEXT(p, "the next attempt to %s: %s", name, step->message));
+        plan_wait(p, OPERATION_WAIT_RETRY,
+                  PLAN_TEXT(p, "the next attempt to %s: %s", step->name, step->message));
         return NULL;
     }
     if (repeats || has_state(step, OPERATION_CANCELLED)) {
         plan_drop(p, step);
         step = NULL;
     }
-    if (!step) step = begin_step(p, name, &request);
+    if (!step) step = begin_step(p, key, &request);
     if (!has_state(step, OPERATION_RUNNING)) return step;
     if (request.step) request.step->number = step->number;
     if (request.receiver) request.receiver->number = step->number;
@@ -169,11 +166,11 @@ const Operations__OperationStep *plan_try(operation_plan_t *p, const char *name,
     return NULL;
 }
 
-const Operations__OperationStep *plan_do(operation_plan_t *p, const char *name,
+const Operations__OperationStep *plan_do(operation_plan_t *p, step_key_t key,
                                          step_request_t request) {
-    const Operations__OperationStep *step = plan_try(p, name, request);
+    const Operations__OperationStep *step = plan_try(p, key, request);
     if (!step || step_has_succeeded(step)) return step;
-    plan_fail(p, "%s: %s", name, step->message);
+    plan_fail(p, "%s: %s", step->name, step->message);
     return NULL;
 }
 
@@ -182,7 +179,7 @@ bool plan_choose_master(operation_plan_t *p, const char *named, const char *why_
     if (is_empty(p->status->node)) p->status->node = named;
     if (!is_empty(p->status->node)) return true;
     if (v->masters_len > 1) return plan_fail(p, "%s; name one in spec.node", why_named);
-    if (!v->masters_len) return plan_wait(p, "a master");
+    if (!v->masters_len) return plan_wait(p, OPERATION_WAIT_MASTER, "a master");
     p->status->node = v->masters[0];
     return true;
 }
@@ -192,8 +189,8 @@ bool plan_poll(operation_plan_t *p, int64_t again_ms) {
     return false;
 }
 
-bool plan_wait(operation_plan_t *p, const char *what) {
-    p->waiting_for = what;
+bool plan_wait(operation_plan_t *p, const char *reason, const char *what) {
+    p->wait = (operation_wait_t){.reason = reason, .what = what};
     return plan_poll(p, WAIT_POLL_MS);
 }
 

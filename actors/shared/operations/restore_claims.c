@@ -20,8 +20,8 @@ static const char *name_of(const operation_plan_t *p, const claim_entry_t *claim
     return PLAN_TEXT(p, "%s/%s", or_empty(claim->namespace_), or_empty(claim->name));
 }
 
-static const char *step_of(const operation_plan_t *p, const claim_entry_t *claim) {
-    return PLAN_TEXT(p, RESTORE_FETCH_STEP "%s", name_of(p, claim));
+static step_key_t step_of(const operation_plan_t *p, const claim_entry_t *claim) {
+    return STEP_KEY(STEP_ID_FETCH_CLAIM, name_of(p, claim));
 }
 
 static bool has_state(const claim_entry_t *claim, const char *state) {
@@ -58,9 +58,10 @@ static err_t check_place(const operation_plan_t *p, const claim_entry_t *claim,
 // The data of the claims before this one may have taken hours.
 static err_t check_unchanged(const operation_plan_t *p, const claim_entry_t *claim, why_t *why) {
     void *live, *volume;
-    err_t err = restore_check_namespace(p, step_of(p, claim), claim->namespace_, why);
+    const char *moment = PLAN_TEXT(p, "fetch %s", name_of(p, claim));
+    err_t err = restore_check_namespace(p, moment, claim->namespace_, why);
     if (err) return err;
-    restore_client_t *c = restore_client_at(p, step_of(p, claim));
+    restore_client_t *c = restore_client_at(p, moment);
     err = restore_get(c, &persistentvolumeclaim_kind, claim->namespace_, claim->name, &live, why);
     if (err) return err == ERR_NOT_FOUND && is_empty(claim->uid) ? ERR_OK : err;
     if (is_empty(claim->uid))
@@ -140,7 +141,8 @@ static err_t create_claim(const operation_plan_t *p, claim_entry_t *claim, why_t
 // Backups leave out a volume that no pod has used, but this one has data.
 static err_t mark_used(const operation_plan_t *p, const claim_entry_t *claim, const char *volume,
                        why_t *why) {
-    const int64_t copy_ms = step_result(plan_find(p, step_of(p, claim)))->timemillis;
+    const int64_t copy_ms =
+        STEP_RESULT(step_result(plan_find(p, step_of(p, claim))), fetch).timemillis;
     text_t json = {.arena = p->arena};
     char time[TIME_TEXT_MAX];
     text_add(&json, "{\"metadata\":{\"annotations\":{\"" ANNOTATION_FOLDER_USED "\":\"yes\"");
@@ -188,7 +190,8 @@ static err_t bind_claim(operation_plan_t *p, const claim_entry_t *claim, why_t *
 
 // The data are on the node.
 static err_t complete(operation_plan_t *p, claim_entry_t *claim, why_t *why) {
-    const int64_t copy_ms = step_result(plan_find(p, step_of(p, claim)))->timemillis;
+    const int64_t copy_ms =
+        STEP_RESULT(step_result(plan_find(p, step_of(p, claim))), fetch).timemillis;
     char time[TIME_TEXT_MAX];
     err_t err = is_empty(claim->uid) ? create_claim(p, claim, why) : ERR_OK;
     if (!err && !has_state(claim, RESTORE_CLAIM_BINDING)) {

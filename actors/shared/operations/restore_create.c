@@ -14,8 +14,8 @@
 enum { POLL_MS = 100, KIND_MS = 30 * 1000, WEBHOOK_POLL_MS = 1000, WEBHOOK_MS = 120 * 1000 };
 
 #define OTHER_NAMESPACE ERR_EXPIRED // the answer to a creation with another `namespace_uid`
-#define CHARTS_STEP     "check the charts"
-#define NEEDS_STEP      "create what pods need"
+#define CHARTS_STEP     STEP_KEY(STEP_ID_CHECK_CHARTS)
+#define NEEDS_STEP      STEP_KEY(STEP_ID_CREATE_NEEDS)
 
 // ---- sources ------------------------------------------------------------------------------------
 err_t restore_read_part(const operation_plan_t *p, const Steps__PartContent **ret, why_t *why) {
@@ -292,11 +292,11 @@ static err_t take_turn(operation_plan_t *p, size_t index) {
     return err;
 }
 
-static bool create_turn(operation_plan_t *p, restore_turn_t turn, const char *name) {
+static bool create_turn(operation_plan_t *p, restore_turn_t turn, step_key_t key) {
     const Operations__RestorePlan *plan = p->status->plan;
     size_t len = 0, failed = 0;
     for (size_t i = 0; i < plan->n_objects; i++) len += plan->objects[i]->turn == turn;
-    if (!len || plan_find(p, name)) return true;
+    if (!len || plan_find(p, key)) return true;
     for (size_t i = find_last_answered(p, turn); i < plan->n_objects; i++) {
         if (plan->objects[i]->turn != turn) continue;
         const err_t err = take_turn(p, i);
@@ -304,7 +304,7 @@ static bool create_turn(operation_plan_t *p, restore_turn_t turn, const char *na
         plan->objects[i]->has_refused = plan->objects[i]->refused = err != ERR_OK;
     }
     for (size_t i = 0; i < plan->n_objects; i++) failed += plan->objects[i]->refused != 0;
-    if (!failed) return plan_add_done(p, name);
+    if (!failed) return plan_add_done(p, key);
     return plan_fail(p,
                      "%zu objects are refused. Remove the cause, or create them yourself, and type "
                      "the command again",
@@ -329,8 +329,7 @@ static bool await_kind(operation_plan_t *p) {
 }
 
 bool restore_prepare(operation_plan_t *p) {
-    return create_turn(p, RESTORE_TURN_CLUSTER, "create the objects of the cluster") &&
-           await_kind(p);
+    return create_turn(p, RESTORE_TURN_CLUSTER, STEP_KEY(STEP_ID_CREATE_GLOBAL)) && await_kind(p);
 }
 
 // ---- after the data -----------------------------------------------------------------------------
@@ -387,9 +386,9 @@ bool restore_create_objects(operation_plan_t *p) {
         !restore_goes_on(p, for_each_retained(p, undelete_claim_reserve, &why), &why))
         return false;
     return create_turn(p, RESTORE_TURN_NEEDS, NEEDS_STEP) &&
-           create_turn(p, RESTORE_TURN_CUSTOM, "create the custom objects") &&
-           create_turn(p, RESTORE_TURN_WORKLOADS, "create the workloads") &&
-           create_turn(p, RESTORE_TURN_AFTER_WEBHOOKS, "create what has waited for a webhook");
+           create_turn(p, RESTORE_TURN_CUSTOM, STEP_KEY(STEP_ID_CREATE_CUSTOM)) &&
+           create_turn(p, RESTORE_TURN_WORKLOADS, STEP_KEY(STEP_ID_CREATE_WORKLOADS)) &&
+           create_turn(p, RESTORE_TURN_AFTER_WEBHOOKS, STEP_KEY(STEP_ID_CREATE_AFTER_WEBHOOKS));
 }
 
 // ---- owners -------------------------------------------------------------------------------------

@@ -6,9 +6,8 @@
 #include "actors/shared/operations/operation_phases.h"
 #include "actors/shared/restore/restore_batch.h"
 
-#define RESTORE_OPEN_STEP  "open the backup repository"
-#define RESTORE_WAIT_STEP  "wait for other operations"
-#define RESTORE_FETCH_STEP "bring the data of " // NAMESPACE/CLAIM
+#define RESTORE_OPEN_STEP STEP_KEY(STEP_ID_OPEN_REPOSITORY)
+#define RESTORE_WAIT_STEP STEP_KEY(STEP_ID_AWAIT_OTHERS)
 
 // ---- restore_steps.c ----------------------------------------------------------------------------
 const Operations__RestoreSpec *restore_spec(const operation_plan_t *p);
@@ -22,7 +21,7 @@ bool restore_goes_on(operation_plan_t *p, err_t err, const why_t *why);
 PRINTF_LIKE(2, 3) void restore_note(const operation_plan_t *p, const char *format, ...);
 Steps__Step *restore_master_step(const operation_plan_t *p, Steps__Step__Action action);
 // As plan_try. A fetch gets its access.
-const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, const char *name,
+const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, step_key_t key,
                                                      Steps__Step *step, int64_t patience_ms);
 
 // ---- restore_create.c ---------------------------------------------------------------------------

@@ -21,7 +21,7 @@ enum {
     CLOSE_MS = 30 * 1000,
 };
 
-#define DATA_STEP "find data to restore"
+#define DATA_STEP STEP_KEY(STEP_ID_FIND_DATA)
 #define CREATED_AGAIN \
     "namespace was created again before this backup. For the earlier one, set spec.before to %s"
 
@@ -46,7 +46,8 @@ static bool creates_content(const restore_batch_t *b) {
 }
 
 static const char *earlier_namespace(const operation_plan_t *p) {
-    const int64_t wall_ms = step_result(plan_find(p, RESTORE_OPEN_STEP))->earliermillis;
+    const int64_t wall_ms =
+        STEP_RESULT(step_result(plan_find(p, RESTORE_OPEN_STEP)), open).earliermillis;
     char time[TIME_TEXT_MAX];
     return wall_ms ? arena_strdup(p->arena, rfc3339_of_ms(wall_ms, time)) : NULL;
 }
@@ -146,15 +147,18 @@ static bool fetch(operation_plan_t *p) {
 static bool ends_on_node(operation_plan_t *p) {
     for (size_t i = 0; i < p->status->n_steps; i++) {
         const Operations__OperationStep *step = p->status->steps[i];
-        if (!step_may_still_run(step) || !has_prefix(step->name, RESTORE_FETCH_STEP) ||
+        const bool fetches =
+            step_has_id(step, STEP_ID_FETCH_CLAIM) || step_has_id(step, STEP_ID_FETCH_VOLUME);
+        if (!step_may_still_run(step) || !fetches ||
             !object_list_find(p->cluster->nodes, "", or_empty(step->node)))
             continue;
         if (!cluster_ready_node(p->cluster, step->node))
             return plan_find(p, PLAN_STOP_STEP) ||
-                   plan_wait(p, PLAN_TEXT(p, "node %s, to stop its step", step->node));
+                   plan_wait(p, OPERATION_WAIT_NODE,
+                             PLAN_TEXT(p, "node %s, to stop its step", step->node));
         Steps__Step *drop = plan_node_step(p, step->node, STEPS__STEP__ACTION__DROP_FETCH);
         return restore_spec(p)->deleted ||
-               plan_try(p, "delete the partial download", (step_request_t){.step = drop});
+               plan_try(p, STEP_KEY(STEP_ID_DROP_DOWNLOAD), (step_request_t){.step = drop});
     }
     return true;
 }
@@ -163,7 +167,7 @@ static bool release(operation_plan_t *p) {
     if (!ends_on_node(p)) return false;
     PLAN_EACH_VOLUME(p, v) if (streq(v->state, OPERATION_RUNNING)) v->state = OPERATION_CANCELLED;
     const bool skips_owners = CANARY(RESTORE_SKIPS_OWNERS) && !is_empty(p->status->outcome);
-    const char *close = "close the backup repository";
+    const step_key_t close = STEP_KEY(STEP_ID_CLOSE_REPOSITORY);
     if (p->status->plan && !plan_find(p, close) &&
         (!restore_claims_release(p) || !restore_unreserve_volumes(p) ||
          !(skips_owners || restore_give_owners(p))))

@@ -4,8 +4,6 @@
 
 enum { NOTES_MAX = 200, LAST_MS_OF_SECOND = 999 };
 
-#define ASK_STEP "ask for the passwords of "
-
 const Operations__RestoreSpec *restore_spec(const operation_plan_t *p) {
     return ((const Operations__Restore *)p->view->op)->spec;
 }
@@ -33,7 +31,7 @@ static const char *ready_master(const operation_plan_t *p) {
     const char *own = or_empty(p->status->node);
     for (size_t i = 0; !cluster_ready_node(p->cluster, own) && i < p->view->masters_len; i++)
         if (cluster_ready_node(p->cluster, p->view->masters[i]) &&
-            !plan_find(p, PLAN_TEXT(p, ASK_STEP "%s", p->view->masters[i])))
+            !plan_find(p, STEP_KEY(STEP_ID_RESTORE_REFUSED, p->view->masters[i])))
             return p->view->masters[i];
     return *own ? own : NULL;
 }
@@ -71,18 +69,20 @@ Steps__Step *restore_master_step(const operation_plan_t *p, Steps__Step__Action 
     step->part->before_ms = before_ms_of(p);
     step->part->has_time = spec->before != NULL;
     step->part->backup = or_empty(spec->backup);
-    const Operations__StepResult *opened = step_result(plan_find(p, RESTORE_OPEN_STEP));
-    step->part->repository = or_empty(opened->repository);
-    step->part->planned_backup = or_empty(opened->backup);
+    const Operations__OpenResult opened =
+        STEP_RESULT(step_result(plan_find(p, RESTORE_OPEN_STEP)), open);
+    step->part->repository = or_empty(opened.repository);
+    step->part->planned_backup = or_empty(opened.backup);
     return step;
 }
 
-const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, const char *name,
+const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, step_key_t key,
                                                      Steps__Step *step, int64_t patience_ms) {
-    // A master's refusal stays in the status under another name, and the step begins anew.
-    Operations__OperationStep *refused = plan_find(p, name);
-    const char *asked = PLAN_TEXT(p, ASK_STEP "%s", or_empty(ready_master(p)));
-    if (step_has_failed_with(refused, ERR_FORBIDDEN) && !plan_find(p, asked)) refused->name = asked;
+    // A master's refusal stays in the status under another key, and the step begins anew.
+    Operations__OperationStep *refused = plan_find(p, key);
+    const step_key_t asked = STEP_KEY(STEP_ID_RESTORE_REFUSED, or_empty(ready_master(p)));
+    if (step_has_failed_with(refused, ERR_FORBIDDEN) && !plan_find(p, asked))
+        step_key_set(p->arena, refused, asked);
     const char *master = ready_master(p);
     step_request_t request = {.step = step, .patience_ms = patience_ms};
     if (step->fetch) {
@@ -92,5 +92,5 @@ const Operations__OperationStep *restore_try_on_node(operation_plan_t *p, const 
         request.grant->volumes = step->volumes;
         request.grant->n_volumes = step->n_volumes;
     }
-    return plan_try(p, name, request);
+    return plan_try(p, key, request);
 }

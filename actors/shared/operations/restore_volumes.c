@@ -39,15 +39,15 @@ static const covered_volume_t *find_covered(covered_volumes_t all,
     return NULL;
 }
 
-static const char *step_of(const operation_plan_t *p, const Operations__OperationVolume *v) {
-    return PLAN_TEXT(p, RESTORE_FETCH_STEP "%s from %s", v->claim, v->name);
+static step_key_t step_of(const Operations__OperationVolume *v) {
+    return STEP_KEY(STEP_ID_FETCH_VOLUME, v->claim, v->name);
 }
 
 static bool end_volume(operation_plan_t *p, Operations__OperationVolume *v, const char *state,
                        const char *message) {
     v->state = state;
     v->message = problem_escape(p->arena, PLAN_TEXT(p, "%.*s", MESSAGE_BYTES_MAX, message));
-    plan_drop(p, plan_find(p, step_of(p, v)));
+    plan_drop(p, plan_find(p, step_of(v)));
     return true;
 }
 
@@ -102,9 +102,10 @@ bool restore_volumes_choose_of_node(operation_plan_t *p) {
     if (p->status->n_volumes) return true;
     if (!object_list_find(p->cluster->nodes, "", name))
         return plan_fail(p, "there is no node %s", name);
-    if (!cluster_ready_node(p->cluster, name)) return plan_wait(p, PLAN_TEXT(p, "node %s", name));
+    if (!cluster_ready_node(p->cluster, name))
+        return plan_wait(p, OPERATION_WAIT_NODE, PLAN_TEXT(p, "node %s", name));
     const operation_t *earlier = find_waiting_restore(p, name);
-    if (earlier) return plan_wait(p, operation_name(p->arena, earlier));
+    if (earlier) return plan_wait(p, OPERATION_WAIT_OPERATION, operation_name(p->arena, earlier));
     newer_data_init(&newer, restore_client_at(p, NULL), p->cluster->nodes.at,
                     p->cluster->nodes.len);
     if (p->view->client->wanted_len) return false;
@@ -141,13 +142,15 @@ static bool check_newer(operation_plan_t *p, Operations__OperationVolume *v,
 }
 
 static bool end_fetched(operation_plan_t *p, Operations__OperationVolume *v,
-                        const covered_volume_t *own, const Operations__StepResult *result) {
+                        const covered_volume_t *own, Operations__FetchResult result) {
     text_t text = {.arena = p->arena};
     char time[TIME_TEXT_MAX];
-    if (result->present)
+    if (result.keptfolder) {
+        v->reason = OPERATION_FOLDER_KEPT;
         return end_volume(p, v, OPERATION_SUCCEEDED,
-                          PLAN_TEXT(p, "%s" RESTORE_FOLDER_STAYS, v->node));
-    (void)rfc3339_of_ms(result->timemillis, time);
+                          PLAN_TEXT(p, "%s has its folder, which stays", v->node));
+    }
+    (void)rfc3339_of_ms(result.timemillis, time);
     if (own->is_wanted &&
         restore_patch(restore_client_at(p, NULL), &persistentvolume_kind, "", v->name,
                       json_printf(p->arena,
@@ -157,7 +160,7 @@ static bool end_fetched(operation_plan_t *p, Operations__OperationVolume *v,
         return false;
     if (own->is_wanted)
         text_addf(&text, "restored on %s, as of %s (%s old)", v->node, time,
-                  human_duration(p->arena, p->view->now_wall_ms - result->timemillis));
+                  human_duration(p->arena, p->view->now_wall_ms - result.timemillis));
     else
         text_add(&text, "starts empty, since it has opted out of backups");
     if (volume_is_replicated(own->volume))
@@ -173,7 +176,7 @@ static bool end_fetched(operation_plan_t *p, Operations__OperationVolume *v,
 static bool fetch(operation_plan_t *p, Operations__OperationVolume *v, covered_volumes_t all) {
     const covered_volume_t *own = find_covered(all, v);
     if (!own) return end_volume(p, v, OPERATION_SUCCEEDED, "needs no data: its volume is gone");
-    if (!plan_find(p, step_of(p, v)) && !restore_spec(p)->before) {
+    if (!plan_find(p, step_of(v)) && !restore_spec(p)->before) {
         if (!check_newer(p, v, own, all)) return false;
         if (!streq(v->state, OPERATION_RUNNING)) return true;
     }
@@ -182,15 +185,16 @@ static bool fetch(operation_plan_t *p, Operations__OperationVolume *v, covered_v
     request->fetch = restore_fetch(p);
     request->fetch->is_empty = !own->is_wanted;
     const Operations__OperationStep *step =
-        restore_try_on_node(p, step_of(p, v), request,
+        restore_try_on_node(p, step_of(v), request,
                             cluster_ready_node(p->cluster, v->node) ? RECONNECT_MS : 1);
     if (!step) return false;
-    if (step_has_succeeded(step)) return end_fetched(p, v, own, step_result(step));
+    if (step_has_succeeded(step))
+        return end_fetched(p, v, own, STEP_RESULT(step_result(step), fetch));
     if (!step_was_unreachable(step))
         return end_volume(p, v, OPERATION_FAILED, or_empty(step->message));
     PLAN_EACH_VOLUME(p, other)
     if (streq(or_empty(other->node), or_empty(v->node))) other->has_group = other->group = 1;
-    plan_drop(p, plan_find(p, step_of(p, v)));
+    plan_drop(p, plan_find(p, step_of(v)));
     return true;
 }
 
@@ -201,7 +205,7 @@ static Operations__OperationVolume *choose_next(const operation_plan_t *p, cover
     PLAN_EACH_VOLUME(p, v) {
         if (!streq(v->state, OPERATION_RUNNING)) continue;
         const covered_volume_t *own = find_covered(all, v);
-        if (!own || plan_find(p, step_of(p, v))) return v;
+        if (!own || plan_find(p, step_of(v))) return v;
         const Core__Node *node =
             local_volume_node(own->volume, p->cluster->nodes.at, p->cluster->nodes.len);
         v->node = node ? node->metadata->name : NULL;
@@ -219,15 +223,16 @@ bool restore_volumes_fetch(operation_plan_t *p) {
         const Operations__OperationVolume *waiting = NULL;
         Operations__OperationVolume *v = choose_next(p, all, &waiting);
         // Other operations get the lock between two attempts.
-        if (v && v->group && !plan_find(p, step_of(p, v)) && p->quiet_ms >= RETRY_MS)
+        if (v && v->group && !plan_find(p, step_of(v)) && p->quiet_ms >= RETRY_MS)
             PLAN_EACH_VOLUME(p, other) other->has_group = other->group = 0;
-        if (v && (!v->group || !waiting || plan_find(p, step_of(p, v)))) {
+        if (v && (!v->group || !waiting || plan_find(p, step_of(v)))) {
             if (!fetch(p, v, all)) return false;
         } else if (waiting) {
-            return plan_wait(p, is_empty(waiting->node)
-                                    ? PLAN_TEXT(p, "the deleted node of %s", waiting->claim)
-                                    : PLAN_TEXT(p, "node %s, which has %s", waiting->node,
-                                                waiting->claim));
+            return plan_wait(p, OPERATION_WAIT_VOLUME_NODE,
+                             is_empty(waiting->node)
+                                 ? PLAN_TEXT(p, "the deleted node of %s", waiting->claim)
+                                 : PLAN_TEXT(p, "node %s, which has %s", waiting->node,
+                                             waiting->claim));
         } else {
             break;
         }

@@ -14,7 +14,7 @@ static const char *release_of(arena_t *arena, const Operations__UpgradeVersion *
 }
 
 // Returns the index of the first file for that processor, or the number of files.
-static size_t find_file(const Operations__StepResult *survey, const char *architecture) {
+static size_t find_file(const Operations__SurveyResult *survey, const char *architecture) {
     size_t i = 0;
     while (i < survey->n_versions &&
            !streq(or_empty(survey->versions[i]->architecture), or_empty(architecture)))
@@ -22,7 +22,7 @@ static size_t find_file(const Operations__StepResult *survey, const char *archit
     return i;
 }
 
-static err_t check_files(arena_t *arena, const Operations__StepResult *survey, why_t *why) {
+static err_t check_files(arena_t *arena, const Operations__SurveyResult *survey, why_t *why) {
     if (!survey->n_versions) return why_set(why, ERR_INVALID, "no file is known");
     const char *release = release_of(arena, survey->versions[0]);
     for (size_t i = 1; i < survey->n_versions; i++) {
@@ -38,7 +38,7 @@ static err_t check_files(arena_t *arena, const Operations__StepResult *survey, w
 }
 
 static err_t choose(upgrade_machine_t *m, const Operations__UpgradeMachine *found,
-                    const Operations__StepResult *survey, const char *release, why_t *why) {
+                    const Operations__SurveyResult *survey, const char *release, why_t *why) {
     m->action = UPGRADE_AWAY;
     if (*m->problem && !m->is_master) return ERR_OK;
     if (*m->problem) return why_set(why, ERR_UNAVAILABLE, "%s: %s", m->name, m->problem);
@@ -68,7 +68,7 @@ static upgrade_machine_t machine_of(arena_t *arena, const Operations__UpgradeMac
                                .is_witness = streq(or_empty(found->role), MACHINE_ROLE_WITNESS)};
 }
 
-err_t upgrade_choose(arena_t *arena, const Operations__StepResult *survey, upgrade_choice_t *ret,
+err_t upgrade_choose(arena_t *arena, const Operations__SurveyResult *survey, upgrade_choice_t *ret,
                      why_t *why) {
     *ret = (upgrade_choice_t){.at = ARENA_ARRAY(arena, upgrade_machine_t, survey->n_machines + 1)};
     err_t err = check_files(arena, survey, why);

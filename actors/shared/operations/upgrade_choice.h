@@ -4,6 +4,8 @@
 #include "runtime/base/why.h"
 #include "troupe/operations.pb-c.h"
 
+#define UPGRADE_SAVING "Saving" // the first phase that changes the cluster
+
 typedef enum {
     UPGRADE_NOTHING,
     UPGRADE_BY_FILE,
@@ -29,7 +31,7 @@ typedef struct {
 
 // Reads the result of the step SURVEY. An error says why no machine may be changed.
 // All upgrades get the same order, so they never stop two masters at once, also without their lock.
-err_t upgrade_choose(arena_t *arena, const Operations__StepResult *survey, upgrade_choice_t *ret,
+err_t upgrade_choose(arena_t *arena, const Operations__SurveyResult *survey, upgrade_choice_t *ret,
                      why_t *why) MUST_USE;
 size_t upgrade_count(upgrade_choice_t choice, upgrade_action_t action);
 // Returns why workers stay behind, or NULL.

@@ -10,7 +10,6 @@
 // phase holds all locks, so that no other Upgrade outdates the survey.
 #include "actors/shared/operations/operation_phases.h"
 #include "actors/shared/operations/upgrade_choice.h"
-#include "actors/shared/operations/upgrade_names.h"
 #include "actors/shared/problems/problem_table.h"
 #include "actors/shared/status/copies_status.h"
 #include "runtime/api/message/msg.h"
@@ -46,21 +45,25 @@ static Steps__Step *master_step(const operation_plan_t *p, const upgrade_machine
 }
 
 // Returns the step once it has succeeded. `context` begins the message of a failure.
-static const Operations__OperationStep *run_step(operation_plan_t *p, const char *name,
+static const Operations__OperationStep *run_step(operation_plan_t *p, step_key_t key,
                                                  Steps__Step *request, const char *context) {
-    const Operations__OperationStep *step = plan_try(p, name, (step_request_t){.step = request});
+    const Operations__OperationStep *step = plan_try(p, key, (step_request_t){.step = request});
     if (!step || step_has_succeeded(step)) return step;
     plan_fail(p, "%s: %s", context, or_empty(step->message));
     return NULL;
 }
 
+static Operations__SurveyResult survey_of(const operation_plan_t *p) {
+    return STEP_RESULT(step_result(plan_find(p, STEP_KEY(STEP_ID_SURVEY))), survey);
+}
+
 // The choice follows from the stored survey, so it is the same for each leader.
 static bool choose(operation_plan_t *p, upgrade_choice_t *ret) {
-    const Operations__StepResult *survey = step_result(plan_find(p, UPGRADE_SURVEY));
+    const Operations__SurveyResult survey = survey_of(p);
     why_t why;
-    if (upgrade_choose(p->arena, survey, ret, &why))
+    if (upgrade_choose(p->arena, &survey, ret, &why))
         return plan_fail(p, "nothing was changed: %s", why.text);
-    return survey->n_versions == spec_of(p)->n_files ||
+    return survey.n_versions == spec_of(p)->n_files ||
            plan_fail(p, "its status does not have the files of its spec");
 }
 
@@ -68,7 +71,7 @@ static bool choose(operation_plan_t *p, upgrade_choice_t *ret) {
 static bool check(operation_plan_t *p) {
     upgrade_choice_t choice;
     return plan_choose_master(p, spec_of(p)->node, "there are several masters") &&
-           run_step(p, UPGRADE_SURVEY, master_step(p, NULL, STEPS__STEP__ACTION__SURVEY),
+           run_step(p, STEP_KEY(STEP_ID_SURVEY), master_step(p, NULL, STEPS__STEP__ACTION__SURVEY),
                     "nothing was changed") &&
            choose(p, &choice);
 }
@@ -78,7 +81,7 @@ static bool send_files(operation_plan_t *p) {
     if (!choose(p, &choice)) return false;
     EACH_MACHINE(choice, m)
     if (m->action == UPGRADE_BY_FILE &&
-        !run_step(p, PLAN_TEXT(p, UPGRADE_SEND "%s", m->name),
+        !run_step(p, STEP_KEY(STEP_ID_SEND_VERSION, m->name),
                   master_step(p, m, STEPS__STEP__ACTION__SEND_VERSION),
                   PLAN_TEXT(p, "no machine was restarted. %s", m->name)))
         return false;
@@ -90,8 +93,9 @@ static bool save_objects(operation_plan_t *p) {
     if (!choose(p, &choice)) return false;
     if (!upgrade_count(choice, UPGRADE_BY_FILE) || CANARY(UPGRADE_SKIPS_BACKUP)) return true;
     Steps__Step *step = master_step(p, NULL, STEPS__STEP__ACTION__SAVE_OBJECTS);
-    step->upgrade->version = or_empty(step_result(plan_find(p, UPGRADE_SURVEY))->versions[0]->name);
-    return run_step(p, UPGRADE_SAVE, step, "no machine was restarted, because the backup failed");
+    step->upgrade->version = or_empty(survey_of(p).versions[0]->name);
+    return run_step(p, STEP_KEY(STEP_ID_SAVE_OBJECTS), step,
+                    "no machine was restarted, because the backup failed");
 }
 
 // ---- one machine --------------------------------------------------------------------------------
@@ -109,9 +113,9 @@ static const char *choose_watcher(const operation_plan_t *p, const upgrade_machi
 
 // A step stays with its master while that one is Ready.
 static Steps__Step *watcher_step(operation_plan_t *p, upgrade_choice_t choice,
-                                 const upgrade_machine_t *m, const char *name,
+                                 const upgrade_machine_t *m, step_key_t key,
                                  Steps__Step__Action action) {
-    const Operations__OperationStep *begun = plan_find(p, name);
+    const Operations__OperationStep *begun = plan_find(p, key);
     Steps__Step *step = master_step(p, m, action);
     Steps__Upgrade *upgrade = step->upgrade;
     step->node = choose_watcher(p, m);
@@ -133,22 +137,22 @@ static bool waits_for_copies(operation_plan_t *p) {
     const cluster_objects_t *c = p->cluster;
     const copies_status_t copies = copies_status(p->arena, (ProtobufCMessage *const *)c->volumes.at,
                                                  c->volumes.len, c->nodes.at, c->nodes.len);
-    if (copies.has_progress) plan_wait(p, "the sync of a replicated volume");
+    if (copies.has_progress) plan_wait(p, OPERATION_WAIT_SYNC, "the sync of a replicated volume");
     return copies.has_progress;
 }
 
 static bool restart_machine(operation_plan_t *p, upgrade_choice_t choice,
                             const upgrade_machine_t *m, const char *context) {
-    const char *await = PLAN_TEXT(p, UPGRADE_AWAIT "%s", m->name);
-    const char *restart = PLAN_TEXT(p, UPGRADE_RESTART "%s", m->name);
+    const step_key_t await = STEP_KEY(STEP_ID_AWAIT_TURN, m->name);
+    const step_key_t restart = STEP_KEY(STEP_ID_RESTART, m->name);
     if (step_has_succeeded(plan_find(p, restart))) return true;
     if (!plan_find(p, await) && waits_for_copies(p)) return false;
     const Operations__OperationStep *turn =
         run_step(p, await, watcher_step(p, choice, m, await, STEPS__STEP__ACTION__AWAIT_CLUSTER),
                  context);
     if (!turn) return false;
-    const Operations__UpgradeMachine *now =
-        step_result(turn)->n_machines ? turn->result->machines[0] : NULL;
+    const Operations__TurnResult found = STEP_RESULT(turn->result, turn);
+    const Operations__UpgradeMachine *now = found.n_machines ? found.machines[0] : NULL;
     const char *installed = problem_escape(p->arena, now ? now->installed : NULL);
     if (!now || (!streq(installed, m->installed) && !streq(installed, m->version)))
         return plan_fail(p, "%s: its version has changed since this upgrade began", context);
@@ -162,7 +166,7 @@ static bool restart_machine(operation_plan_t *p, upgrade_choice_t choice,
 static void note_left_out(operation_plan_t *p, upgrade_choice_t choice) {
     EACH_MACHINE(choice, m)
     if (m->action == UPGRADE_BY_HAND || m->action == UPGRADE_AWAY)
-        plan_add_done(p, PLAN_TEXT(p, "leave out %s", m->name))->message =
+        plan_add_done(p, STEP_KEY(STEP_ID_LEAVE_OUT, m->name))->message =
             m->action == UPGRADE_AWAY ? m->problem : "it must be upgraded by hand";
 }
 
@@ -197,10 +201,10 @@ static bool restart_all(operation_plan_t *p) {
 
 // The locks stay until the machine has restarted for the last time.
 static bool end_trial(operation_plan_t *p, upgrade_choice_t choice, const upgrade_machine_t *m) {
-    const char *await = PLAN_TEXT(p, UPGRADE_RETURN "%s", m->name);
+    const step_key_t await = STEP_KEY(STEP_ID_AWAIT_RETURN, m->name);
     Steps__Step *step = master_step(p, m, STEPS__STEP__ACTION__END_TRIAL);
     step->node = m->is_witness ? choose_watcher(p, m) : m->name;
-    if (!plan_try(p, PLAN_TEXT(p, UPGRADE_END_TRIAL "%s", m->name),
+    if (!plan_try(p, STEP_KEY(STEP_ID_END_TRIAL, m->name),
                   (step_request_t){.step = step, .patience_ms = END_TRIAL_MS}))
         return false;
     step = watcher_step(p, choice, m, await, STEPS__STEP__ACTION__AWAIT_CLUSTER);
@@ -210,12 +214,11 @@ static bool end_trial(operation_plan_t *p, upgrade_choice_t choice, const upgrad
 
 static bool release(operation_plan_t *p) {
     upgrade_choice_t choice;
-    if (upgrade_choose(p->arena, step_result(plan_find(p, UPGRADE_SURVEY)), &choice, NULL) ||
-        CANARY(UPGRADE_LEAVES_TRIAL))
+    const Operations__SurveyResult survey = survey_of(p);
+    if (upgrade_choose(p->arena, &survey, &choice, NULL) || CANARY(UPGRADE_LEAVES_TRIAL))
         return true;
     EACH_MACHINE(choice, m) {
-        const Operations__OperationStep *restart =
-            plan_find(p, PLAN_TEXT(p, UPGRADE_RESTART "%s", m->name));
+        const Operations__OperationStep *restart = plan_find(p, STEP_KEY(STEP_ID_RESTART, m->name));
         if (restart && !step_has_succeeded(restart) &&
             !step_has_failed_with(restart, ERR_INVALID) && m->action == UPGRADE_BY_FILE &&
             m->file < spec_of(p)->n_files)
@@ -226,7 +229,7 @@ static bool release(operation_plan_t *p) {
 
 // An upgrade that was refused has left the cluster as it was.
 static void report(const operation_plan_t *p, problems_t *out) {
-    if (step_has_succeeded(plan_find(p, UPGRADE_SAVE)))
+    if (step_has_succeeded(plan_find(p, STEP_KEY(STEP_ID_SAVE_OBJECTS))))
         PROBLEMS_REPORT(out, PROBLEM_UPGRADE_FAILED, .cause = p->status->message);
 }
 

@@ -81,4 +81,3 @@ void *restore_batch_find(arena_t *arena, const Steps__PartContent *part, const k
 // Texts that the verbs and the controller share.
 #define RESTORE_LEFT_OUT \
     "%d objects are left out. Bring their definitions back, and type the command again"
-#define RESTORE_FOLDER_STAYS " has its folder, which stays" // ends the message of such a volume

@@ -1,5 +1,6 @@
 #include "actors/shared/restore/undelete_claim.h"
 #include "actors/shared/restore/undelete_choice.h"
+#include "actors/shared/steps/step_result.h"
 #include "actors/shared/volumes/local_volume.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
@@ -60,7 +61,7 @@ static err_t call(const undelete_claims_t *c, const char *node, Steps__Step__Act
         err = restore_ask_node(client, step,
                                node_is_ready(((Core__Node *)found)->status) ? NODE_PATIENCE_MS : 0,
                                &report, why);
-    *ret_is_present = !err && report->result->present;
+    *ret_is_present = !err && STEP_RESULT(report->result, finddeleted).found;
     return err ? why_wrap(why, err, "the data of claim %s/%s", claim->namespace_, claim->name)
                : ERR_OK;
 }

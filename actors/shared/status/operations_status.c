@@ -1,4 +1,5 @@
 #include "actors/shared/status/operations_status.h"
+#include "actors/shared/previous/worded_status.h"
 #include "actors/shared/problems/problem_table.h"
 
 // A master and its volumes report a failed backup, also one that has no object.
@@ -47,19 +48,18 @@ const char *operations_status_describe(arena_t *arena, const operation_t *op) {
                                               operation_phase(op), *state ? ", " : "", state));
 }
 
-static bool ends_by_itself(const char *wait) {
-    static const char *const works[] = {"." OPERATION_GROUP "/", "the backup of ",
-                                        "`troupe rotate`", "the sync of "};
-    for (size_t i = 0; i < LENGTH_OF(works); i++)
-        if (strstr(wait, works[i])) return true;
-    return false;
+static bool ends_by_itself(const char *reason) {
+    return streq(reason, OPERATION_WAIT_OPERATION) || streq(reason, OPERATION_WAIT_ROTATION) ||
+           streq(reason, OPERATION_WAIT_SYNC);
 }
 
 void operations_status_find_problems(open_operations_t open, problems_t *out) {
     problems_add_all(out, &open.failures);
     for (size_t i = 0; i < open.len; i++) {
-        const char *what = or_empty(operation_status(open.at[i])->waitingfor);
-        if (*what && !ends_by_itself(what))
+        const Operations__OperationStatus *status =
+            previous_status_read(out->arena, operation_status(open.at[i]));
+        const char *what = or_empty(status->waitingfor);
+        if (*what && !ends_by_itself(or_empty(status->waitingreason)))
             PROBLEMS_REPORT(out, PROBLEM_OPERATION_WAITS,
                             .name = operation_name(out->arena, open.at[i]), .cause = what);
     }

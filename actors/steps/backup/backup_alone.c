@@ -66,9 +66,10 @@ static err_t perform(const lone_backup_t *b, const step_request_t *r, const Step
 static err_t read_cluster(lone_backup_t *b, operation_view_t *view, why_t *why) {
     const Operations__OperationStatus *status = operation_status(view->op);
     client_t *client = b->follower->client;
-    if (!status->n_steps || !status->steps[0]->result ||
-        is_empty(status->steps[0]->result->repository))
-        if (!b->step.result || is_empty(b->step.result->repository)) return ERR_OK;
+    const Operations__StepResult *file = status->n_steps ? status->steps[0]->result : NULL;
+    if (is_empty(STEP_RESULT(file, write).repository) &&
+        is_empty(STEP_RESULT(b->step.result, write).repository))
+        return ERR_OK;
     if (!client) return why_set(why, ERR_UNAVAILABLE, "no API server answers");
     return operation_follow_list(client, view->arena, &view->cluster, why);
 }

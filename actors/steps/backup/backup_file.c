@@ -423,9 +423,10 @@ static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) 
     if (step->request->backup->is_local) job->config.location = "";
     if (sends_away(job)) (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     step->result->note = reuses ? "" : summary_of(job);
-    step->result->hook = !is_empty(job->config.hook);
-    step->result->repository = repository_of(job);
-    step->result->present = *step->result->repository && can_make_room(job);
+    Operations__WriteResult *result = NODE_STEP_RESULT(step, write);
+    result->hook = !is_empty(job->config.hook);
+    result->repository = repository_of(job);
+    result->needsroom = *result->repository && can_make_room(job);
     return ERR_OK;
 }
 
@@ -433,9 +434,9 @@ static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) 
 // repeated one leaves out what was copied after its file.
 static err_t step_upload(backup_job_t *job, const node_step_t *step, why_t *why) {
     const Steps__Backup *backup = step->request->backup;
-    Operations__StepResult *result = step->result;
+    Operations__UploadResult *result = NODE_STEP_RESULT(step, upload);
     if (backup->reuses_file)
-        result->freshmillis = result->timemillis =
+        result->freshmillis = result->reusedmillis =
             backup_last(job->arena, &job->ops->vars).made_wall_ms;
     else if (backup->is_scheduled && job->config.interval_ms && !job->config.is_clusters_location)
         result->freshmillis = clock_wall_ms() - job->config.interval_ms / 2;

@@ -3,6 +3,7 @@
 #include "actors/machine/backup/backup_folder.h"
 #include "actors/shared/operations/command_lease.h"
 #include "actors/shared/status/covered_volumes.h"
+#include "actors/shared/steps/step_result.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/wait.h"
 #include "runtime/client/api_client.h"
@@ -73,9 +74,9 @@ void backup_turn_record(const operation_follower_t *f, const topology_vars_t *va
     const Operations__BackupSpec *spec = (const Operations__BackupSpec *)f->op->spec;
     const Operations__OperationStatus *status = operation_status(f->op);
     const Operations__StepResult *file = status->n_steps ? status->steps[0]->result : NULL;
+    const char *repository = STEP_RESULT(file, write).repository;
     backup_config_t config;
-    if (file && !is_empty(file->repository) && !spec->reusefile &&
-        read_shared(f->arena, vars, &config) &&
-        streq(file->repository, volume_coverage_place(f->arena, config.location)))
+    if (!is_empty(repository) && !spec->reusefile && read_shared(f->arena, vars, &config) &&
+        streq(repository, volume_coverage_place(f->arena, config.location)))
         backup_due_write_sent(f->arena, vars, &config, backup_last(f->arena, vars).made_wall_ms);
 }

@@ -87,7 +87,7 @@ static err_t end_job(const catalog_job_t *job, err_t err, why_t *why) {
                                       present.number > s.number && present.number > c->number))
         return err;
     const bool has_data = find_due(job, NULL, &due_ms);
-    job->step->result->present = has_data && is_due(job, due_ms);
+    NODE_STEP_RESULT(job->step, record)->verificationdue = has_data && is_due(job, due_ms);
     s.problems = (problems_t){.arena = job->arena};
     catalog_report_problems(c, &s.problems);
     if (err && c->number < s.number && !s.problems.len) return err;
@@ -126,7 +126,7 @@ static err_t check_structure(const catalog_job_t *job, Catalog__Repository *r, w
 static err_t record_repository(const catalog_job_t *job, Catalog__Repository *r,
                                const Steps__Volume *volume, why_t *why) {
     const Operations__OperationVolume *outcome = volume ? volume->outcome : NULL;
-    const Operations__StepResult *copied = outcome ? outcome->result : NULL;
+    const Operations__CopyResult *copied = outcome ? outcome->result : NULL;
     const bool is_cluster = r == catalog_cluster(job->catalog.at);
     catalog_outcome_t own = {.backup = job->backup->sent_name, .is_skipped = !outcome};
     if (!volume && !catalog_is_needed(r)) return ERR_OK;

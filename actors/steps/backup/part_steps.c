@@ -90,9 +90,10 @@ static err_t open_location(const node_step_t *step, const topology_vars_t *vars,
     if (err) return err;
     if (is_empty(config.location))
         return why_set(why, ERR_USAGE, "this master has no backupLocation");
-    step->result->repository = volume_coverage_place(step->arena, config.location);
+    Operations__OpenResult *result = NODE_STEP_RESULT(step, open);
+    result->repository = volume_coverage_place(step->arena, config.location);
     const char *expected = step->request->part->repository;
-    if (*expected && !streq(expected, step->result->repository))
+    if (*expected && !streq(expected, result->repository))
         return why_set(why, ERR_CONFLICT,
                        "this master has another backupLocation than this restore");
     return location_open(step->arena, vars, config.location, ret, why);
@@ -108,14 +109,15 @@ static err_t open_part(const node_step_t *step, const location_t *l,
                                       .before_ms = part->before_ms,
                                       .has_time = part->has_time}};
     remove_leftovers(step->arena, l->vars);
-    step->result->timemillis = content->made_ms;
-    step->result->backup = content->backup;
+    Operations__OpenResult *result = NODE_STEP_RESULT(step, open);
+    result->timemillis = content->made_ms;
+    result->backup = content->backup;
     if (content->made_ms || !*part->namespace_) return ERR_OK;
     const err_t err = backup_part_find(&found, why);
     if (err) return err;
-    step->result->timemillis = found.content->made_ms;
-    step->result->backup = found.content->backup;
-    step->result->earliermillis = found.claim ? 0 : backup_part_earlier_namespace_ms(&found);
+    result->timemillis = found.content->made_ms;
+    result->backup = found.content->backup;
+    result->earliermillis = found.claim ? 0 : backup_part_earlier_namespace_ms(&found);
     return write_content(step->arena, l->vars, part->name, found.content, why);
 }
 

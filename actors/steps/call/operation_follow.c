@@ -1,5 +1,6 @@
 #include "actors/steps/call/operation_follow.h"
 #include "actors/shared/operations/node_step.h"
+#include "actors/shared/previous/worded_status.h"
 #include "runtime/api/message/msg.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/wait.h"
@@ -173,8 +174,9 @@ static err_t poll_once(operation_follower_t *f, bool *ret_is_new, why_t *why) {
     err_t err = admin_get(f->client, &arena, f->kind, "", name, &found, why);
     if (err) return err;
     const operation_t *now = found;
-    *ret_is_new = !msg_equal(&operation_status(now)->base, &operation_status(f->op)->base);
-    if (*ret_is_new) operation_follow_show(f, operation_status(now));
+    const Operations__OperationStatus *status = previous_status_read(&arena, operation_status(now));
+    *ret_is_new = !msg_equal(&status->base, &operation_status(f->op)->base);
+    if (*ret_is_new) operation_follow_show(f, status);
     f->is_cancelled = operation_is_cancelled(now);
     if (!is_interrupted || f->is_cancelled) return ERR_OK;
     return admin_patch(f->client, &arena, f->kind, name, "{\"spec\":{\"cancel\":true}}", why);

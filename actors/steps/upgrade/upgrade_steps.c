@@ -32,12 +32,13 @@ static err_t read_version(const node_step_t *step, const Operations__UpgradeFile
         msg_new(step->arena, &operations__upgrade_version__descriptor);
     version->name = arena_strdup(step->arena, file.end.name);
     version->architecture = arena_strdup(step->arena, file.end.arch);
-    step->result->versions[step->result->n_versions++] = version;
+    Operations__SurveyResult *result = NODE_STEP_RESULT(step, survey);
+    result->versions[result->n_versions++] = version;
     return ERR_OK;
 }
 
 // A node that has just been restarted is not Ready for some seconds.
-static int64_t time_to_recover(const Operations__StepResult *survey) {
+static int64_t time_to_recover(const Operations__SurveyResult *survey) {
     int64_t wait_ms = 0;
     for (size_t i = 0; i < survey->n_machines; i++) {
         if (!survey->machines[i]->problem) continue;
@@ -47,8 +48,8 @@ static int64_t time_to_recover(const Operations__StepResult *survey) {
     return wait_ms;
 }
 
-static err_t survey_machines(const store_ops_t *ops, arena_t *arena, Operations__StepResult *result,
-                             why_t *why) {
+static err_t survey_machines(const store_ops_t *ops, arena_t *arena,
+                             Operations__SurveyResult *result, why_t *why) {
     for (const int64_t began_ms = clock_monotonic_ms();;) {
         const err_t err = upgrade_survey(ops, arena, result, why);
         if (!wait_until(began_ms + (err ? OTHER_WAIT_MS : time_to_recover(result)), ATTEMPT_MS))
@@ -59,11 +60,11 @@ static err_t survey_machines(const store_ops_t *ops, arena_t *arena, Operations_
 static err_t survey(const node_step_t *step, const store_ops_t *ops, why_t *why) {
     const Steps__Upgrade *upgrade = step->request->upgrade;
     err_t err = ERR_OK;
-    step->result->versions =
-        ARENA_ARRAY(step->arena, Operations__UpgradeVersion *, upgrade->n_files + 1);
+    Operations__SurveyResult *result = NODE_STEP_RESULT(step, survey);
+    result->versions = ARENA_ARRAY(step->arena, Operations__UpgradeVersion *, upgrade->n_files + 1);
     for (size_t i = 0; !err && i < upgrade->n_files; i++)
         err = read_version(step, upgrade->files[i], why);
-    return err ? err : survey_machines(ops, step->arena, step->result, why);
+    return err ? err : survey_machines(ops, step->arena, result, why);
 }
 
 // The machine verifies the checksum of the spec, so a file that has changed since is refused.
@@ -89,7 +90,7 @@ static err_t send_version(const node_step_t *step, const store_ops_t *ops, why_t
 static err_t find_version(const store_ops_t *ops, const char *version, bool *ret_has_it,
                           why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
-    Operations__StepResult *now = msg_new(&arena, &operations__step_result__descriptor);
+    Operations__SurveyResult *now = msg_new(&arena, &operations__survey_result__descriptor);
     const err_t err = survey_machines(ops, &arena, now, why);
     for (size_t i = 0; !err && i < now->n_machines; i++) {
         const Operations__UpgradeMachine *m = now->machines[i];
@@ -128,8 +129,9 @@ static err_t await_cluster(const node_step_t *step, const store_ops_t *ops, why_
     m->name = step->request->upgrade->machine;
     m->installed = state.installed;
     m->process = state.process;
-    step->result->machines = ARENA_ARRAY(step->arena, Operations__UpgradeMachine *, 1);
-    step->result->machines[step->result->n_machines++] = m;
+    Operations__TurnResult *result = NODE_STEP_RESULT(step, turn);
+    result->machines = ARENA_ARRAY(step->arena, Operations__UpgradeMachine *, 1);
+    result->machines[result->n_machines++] = m;
     return ERR_OK;
 }
 

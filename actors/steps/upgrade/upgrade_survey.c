@@ -97,7 +97,7 @@ static void examine_witness(const store_ops_t *o, arena_t *arena, const Store__S
 }
 
 // A new one is a worker with that problem.
-static Operations__UpgradeMachine *find_or_add(arena_t *arena, Operations__StepResult *r,
+static Operations__UpgradeMachine *find_or_add(arena_t *arena, Operations__SurveyResult *r,
                                                const char *name, const char *problem) {
     for (size_t i = 0; i < r->n_machines; i++)
         if (streq(r->machines[i]->name, name)) return r->machines[i];
@@ -108,7 +108,7 @@ static Operations__UpgradeMachine *find_or_add(arena_t *arena, Operations__StepR
     return r->machines[r->n_machines++] = m;
 }
 
-err_t upgrade_survey(const store_ops_t *o, arena_t *arena, Operations__StepResult *result,
+err_t upgrade_survey(const store_ops_t *o, arena_t *arena, Operations__SurveyResult *result,
                      why_t *why) {
     cluster_status_t status;
     const err_t err = read_status(o, arena, &status, why);

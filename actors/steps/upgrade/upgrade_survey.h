@@ -6,7 +6,7 @@
 
 // Sets `machines` to all nodes, members of the store and workers. It fails if no master may be
 // stopped now.
-err_t upgrade_survey(const store_ops_t *o, arena_t *arena, Operations__StepResult *result,
+err_t upgrade_survey(const store_ops_t *o, arena_t *arena, Operations__SurveyResult *result,
                      why_t *why) MUST_USE;
 err_t upgrade_survey_state(const topology_vars_t *vars, arena_t *arena, const char *node,
                            upgrade_state_t *ret_state, why_t *why) MUST_USE;

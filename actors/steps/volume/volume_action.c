@@ -119,7 +119,7 @@ static volume_folder_t *find_current(const volume_action_t *a) {
 }
 
 static err_t act_find(volume_action_t *a, why_t *why) {
-    a->step->result->present = find_current(a) != NULL;
+    NODE_STEP_RESULT(a->step, finddeleted)->found = find_current(a) != NULL;
     return ERR_OK;
 }
 
@@ -250,8 +250,8 @@ static err_t act_measure(volume_action_t *a, why_t *why) {
     if (err || fs_is_missing(path_of(a, ""))) return err;
     err = volume_folders_check_own_disk(path_of(a, ""), why);
     if (!err) err = volume_folders_check_replaced(path_of(a, ""), a->volume->bytes, why);
-    if (!err) a->step->result->bytes = measure(path_of(a, ""));
-    a->step->result->present = !err;
+    if (!err) NODE_STEP_RESULT(a->step, measure)->bytes = measure(path_of(a, ""));
+    NODE_STEP_RESULT(a->step, measure)->hasfolder = !err;
     return err;
 }
 
@@ -305,7 +305,7 @@ static err_t act_admit(volume_action_t *a, why_t *why) {
         return why_set(why, ERR_DISK_FULL, "it needs %s, and the disk has room for %s",
                        human_bytes(a->arena, (uint64_t)needed),
                        human_bytes(a->arena, room > 0 ? (uint64_t)room : 0));
-    a->step->result->present = !fs_is_missing(path_of(a, ""));
+    NODE_STEP_RESULT(a->step, admit)->hasfolder = !fs_is_missing(path_of(a, ""));
     return ERR_OK;
 }
 

@@ -31,7 +31,7 @@ static err_t check_location(const volume_copier_t *c, why_t *why) {
     if (access(folder, F_OK))
         return why_set(why, ERR_NOT_FOUND, "the folder %s is missing there; mount or make it",
                        folder);
-    c->step->result->ownmachine = !disk_is_remote(folder);
+    NODE_STEP_RESULT(c->step, copy)->ownmachine = !disk_is_remote(folder);
     return ERR_OK;
 }
 
@@ -182,7 +182,7 @@ static err_t prune_all(const volume_copier_t *c, why_t *why) {
 }
 
 static err_t copy_all(volume_copier_t *c, why_t *why) {
-    Operations__StepResult *result = c->step->result;
+    Operations__CopyResult *result = NODE_STEP_RESULT(c->step, copy);
     for (size_t i = 0; i < c->len; i++)
         restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others,
                               retention_of(c, &c->at[i]));

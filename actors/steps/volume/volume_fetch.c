@@ -173,7 +173,7 @@ static err_t check_present(const node_step_t *step, const Steps__Volume *volume,
         err = restic_snapshots_list(&restic, &all, why);
         if (!err) err = volume_history_check(step, 0, files, all, why);
     }
-    step->result->present = !err;
+    NODE_STEP_RESULT(step, fetch)->keptfolder = !err;
     return err;
 }
 
@@ -198,7 +198,7 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
         err = choose_snapshot(&restic, volume, step->request->fetch, all, &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, &step->node, why);
     if (err) return err;
-    step->result->timemillis = snapshot.wall_ms;
+    NODE_STEP_RESULT(step, fetch)->timemillis = snapshot.wall_ms;
     err = is_for_claim ? resume(step, why) : ERR_NOT_FOUND;
     if (err != ERR_NOT_FOUND) return err;
     err = download(step, volume, snapshot.id, all, hidden, why);

@@ -151,7 +151,7 @@ static err_t run_sender(const node_step_t *step, why_t *why) {
     int code = spawn_wait(pid);
     if (pass == STEPS__MOVE__PASS__LIVE && (code == EXIT_INCOMPLETE || code == EXIT_VANISHED))
         return ERR_OK;
-    step->result->equal = !code && is_check && !lseek(changes, 0, SEEK_END);
+    NODE_STEP_RESULT(step, send)->equal = !code && is_check && !lseek(changes, 0, SEEK_END);
     return code ? explain(code, errors, why) : ERR_OK;
 }
 

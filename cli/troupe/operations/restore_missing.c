@@ -34,10 +34,11 @@ static void advise(missing_restore_t *r, const Operations__OperationVolume *v) {
 }
 
 static void explain_wait(operation_follower_t *f, const Operations__OperationStatus *status) {
+    if (!streq(or_empty(status->waitingreason), OPERATION_WAIT_VOLUME_NODE)) return;
     for (size_t i = 0; i < status->n_volumes; i++) {
         const Operations__OperationVolume *v = status->volumes[i];
         if (!has_state(v, OPERATION_RUNNING)) continue;
-        if (has_suffix(status->waitingfor, v->claim)) advise((missing_restore_t *)f, v);
+        advise((missing_restore_t *)f, v);
         return;
     }
 }
@@ -52,7 +53,7 @@ static void show(const operation_follower_t *f, const Operations__OperationStatu
             (i < old->n_volumes && !has_state(old->volumes[i], OPERATION_RUNNING)))
             continue;
         printf("%s: %s%s", v->claim, has_failed ? "FAILED: " : "", or_empty(v->message));
-        if (has_suffix(or_empty(v->message), RESTORE_FOLDER_STAYS))
+        if (streq(or_empty(v->reason), OPERATION_FOLDER_KEPT))
             printf("; `--only %s%s` replaces it", v->claim, r->order->repeat);
         putchar('\n');
     }

@@ -1,5 +1,6 @@
 // restore_only - `troupe restore --only`: a namespace or a claim, while the cluster runs on.
 #include "actors/shared/restore/restore_survey.h"
+#include "actors/shared/steps/step_key.h"
 #include "actors/steps/backup/backup_part.h"
 #include "cli/troupe/operations/restore_verb.h"
 #include "runtime/api/message/msg.h"
@@ -33,8 +34,9 @@ static void advise_on_failed_fetch(const restore_verb_t *v, const backup_part_t 
     for (size_t i = 0; i < v->batch.plan->n_claims; i++) {
         const Operations__RestoreClaim *claim = v->batch.plan->claims[i];
         const char *name = arena_printf(v->follower.arena, "%s/%s", claim->namespace_, claim->name);
-        if (!has_prefix(or_empty(status->message), arena_printf(v->follower.arena, "%s: ", name)))
-            continue;
+        const Operations__OperationStep *fetch =
+            step_key_find(status, STEP_KEY(STEP_ID_FETCH_CLAIM, name));
+        if (!fetch || !streq(fetch->state, OPERATION_FAILED)) continue;
         backup_part_offer_data(backup, backup->claim ? backup->claim : claim->name, claim->volume);
         if (!backup->claim)
             printf(

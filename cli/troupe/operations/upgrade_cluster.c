@@ -1,7 +1,8 @@
 #include "cli/troupe/operations/upgrade_cluster.h"
 #include "actors/shared/operations/operation_plan.h"
 #include "actors/shared/operations/upgrade_choice.h"
-#include "actors/shared/operations/upgrade_names.h"
+#include "actors/shared/steps/step_key.h"
+#include "actors/shared/steps/step_result.h"
 #include "actors/shared/volumes/local_volume.h"
 #include "actors/steps/call/operation_follow.h"
 #include "actors/steps/call/step_client.h"
@@ -15,25 +16,17 @@
 enum { START_MS = 20 * 1000 }; // longer than the election of another leader
 
 // ---- printing -----------------------------------------------------------------------------------
-static const Operations__OperationStep *find_step(const Operations__OperationStatus *status,
-                                                  const char *name) {
-    for (size_t i = 0; i < status->n_steps; i++)
-        if (streq(status->steps[i]->name, name)) return status->steps[i];
-    return NULL;
-}
-
 static bool has_succeeded(const Operations__OperationStep *step) {
     return step && streq(step->state, OPERATION_SUCCEEDED);
 }
 
 // It is empty until the survey has succeeded, and after a refusal.
 static upgrade_choice_t choice_of(arena_t *arena, const Operations__OperationStatus *status) {
-    const Operations__OperationStep *survey = find_step(status, UPGRADE_SURVEY);
+    const Operations__OperationStep *survey = step_key_find(status, STEP_KEY(STEP_ID_SURVEY));
     upgrade_choice_t choice;
-    if (has_succeeded(survey) && survey->result &&
-        !upgrade_choose(arena, survey->result, &choice, NULL))
-        return choice;
-    return (upgrade_choice_t){0};
+    if (!has_succeeded(survey)) return (upgrade_choice_t){0};
+    const Operations__SurveyResult result = STEP_RESULT(survey->result, survey);
+    return upgrade_choose(arena, &result, &choice, NULL) ? (upgrade_choice_t){0} : choice;
 }
 
 // What has happened to a step since the last status.
@@ -43,9 +36,9 @@ typedef struct {
 } step_change_t;
 
 static step_change_t change_of(const operation_follower_t *f,
-                               const Operations__OperationStatus *next, const char *name) {
-    const Operations__OperationStep *was = find_step(operation_status(f->op), name);
-    const Operations__OperationStep *is = find_step(next, name);
+                               const Operations__OperationStatus *next, step_key_t key) {
+    const Operations__OperationStep *was = step_key_find(operation_status(f->op), key);
+    const Operations__OperationStep *is = step_key_find(next, key);
     return (step_change_t){.has_begun = is && !was,
                            .has_succeeded = has_succeeded(is) && !has_succeeded(was),
                            .note = is && is->result ? or_empty(is->result->note) : ""};
@@ -56,22 +49,20 @@ static void show_progress(const operation_follower_t *f, const Operations__Opera
     const upgrade_choice_t choice = choice_of(&arena, next);
     for (size_t i = 0; i < choice.len; i++) {
         const upgrade_machine_t *m = &choice.at[i];
-        const step_change_t sent =
-            change_of(f, next, arena_printf(&arena, UPGRADE_SEND "%s", m->name));
+        const step_change_t sent = change_of(f, next, STEP_KEY(STEP_ID_SEND_VERSION, m->name));
         if (sent.has_begun) printf("%s: sending %s\n", m->name, m->version);
         if (sent.has_succeeded && *sent.note)
             printf("%s: it accepts the configuration, with warnings: %s\n", m->name, sent.note);
     }
-    const step_change_t saved = change_of(f, next, UPGRADE_SAVE);
+    const step_change_t saved = change_of(f, next, STEP_KEY(STEP_ID_SAVE_OBJECTS));
     if (saved.has_begun && !upgrade_count(choice, UPGRADE_NOTHING)) puts("making a backup");
     if (saved.has_succeeded) puts(saved.note);
     for (size_t i = 0, done = 0; i < choice.len; i++) {
         const upgrade_machine_t *m = &choice.at[i];
-        const step_change_t restarted =
-            change_of(f, next, arena_printf(&arena, UPGRADE_RESTART "%s", m->name));
+        const step_change_t restarted = change_of(f, next, STEP_KEY(STEP_ID_RESTART, m->name));
         done += m->action == UPGRADE_BY_FILE;
         if (restarted.has_begun) printf("%s: restarting\n", m->name);
-        if (change_of(f, next, arena_printf(&arena, UPGRADE_END_TRIAL "%s", m->name)).has_begun)
+        if (change_of(f, next, STEP_KEY(STEP_ID_END_TRIAL, m->name)).has_begun)
             printf("%s: going back to %s\n", m->name, m->installed);
         if (restarted.has_succeeded)
             printf("%s: runs %s (%zu of %zu)\n", m->name, m->version, done,

@@ -39,7 +39,7 @@ static err_t try_successor(const volume_mover_t *m, const Core__Pod *pod, why_t 
                     pod->metadata->name);
 }
 
-static const Operations__StepResult *ask_node(void *arg, const char *name, Steps__Step *step) {
+static const Operations__StepResult *ask_node(void *arg, step_key_t key, Steps__Step *step) {
     volume_mover_t *m = arg;
     const Steps__Report *report;
     const step_client_t client = {.arena = m->arena, .vars = &m->ops->vars};

@@ -1,4 +1,5 @@
 #include "tests/support/volumes/restore_model.h"
+#include "actors/shared/steps/step_result.h"
 #include "actors/shared/store_keys/object_keys.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/helpers/volumes.h"
@@ -151,24 +152,29 @@ static void perform(restore_model_t *m, const Steps__Step *step, arena_t *arena,
     static const char *draft = "draft";
     const int n = step->n_volumes ? number_of(step->volumes[0]->claim) : -1;
     switch (step->action) {
-    case ACTION(OPEN_PART): report->result->repository = "repository"; break;
+    case ACTION(OPEN_PART):
+        STEP_RESULT_EDIT(arena, report->result, open)->repository = "repository";
+        break;
     case ACTION(READ_PART): read_page(m, step->part, arena, report); break;
     case ACTION(GRANT_ACCESS):
         report->access = msg_new(arena, &steps__access__descriptor);
         report->access->location = "sesame";
         break;
-    case ACTION(FIND_DELETED): report->result->present = streq(step->node, m->all[n].home); break;
+    case ACTION(FIND_DELETED):
+        STEP_RESULT_EDIT(arena, report->result, finddeleted)->found =
+            streq(step->node, m->all[n].home);
+        break;
     case ACTION(UNDELETE): bring(m, step, n); break;
     case ACTION(FETCH_VOLUME):
         expect(m, step->access && streq(step->access->location, "sesame"),
                "a fetch has its access");
         if (*step->volumes[0]->namespace_uid) bring(m, step, n);
-        report->result->present = n < 0;
-        report->result->timemillis = 1000;
+        STEP_RESULT_EDIT(arena, report->result, fetch)->keptfolder = n < 0;
+        STEP_RESULT_EDIT(arena, report->result, fetch)->timemillis = 1000;
         break;
     case ACTION(COPY_VOLUMES):
-        report->result->snapshots = &draft;
-        report->result->n_snapshots = step->leaves_drafts;
+        STEP_RESULT_EDIT(arena, report->result, copy)->snapshots = &draft;
+        report->result->copy->n_snapshots = step->leaves_drafts;
         break;
     default: break;
     }
@@ -182,7 +188,7 @@ int64_t restore_model_step(restore_model_t *m, const Steps__Step *step, arena_t 
     report->result = msg_new(arena, &operations__step_result__descriptor);
     const bool fails = rng_chance(rng, m->failure_chance * (moves_data ? 10 : 1));
     if (!fails) perform(m, step, arena, report);
-    operation_complete_result(report->result);
+    step_result_complete(report->result);
     report->err = fails ? ERR_IO : ERR_OK;
     report->why = fails ? "the disk has failed" : "";
     return 0;

@@ -1,5 +1,6 @@
 #include "tests/support/volumes/upgrade_model.h"
 #include "actors/shared/operations/upgrade_state.h"
+#include "actors/shared/steps/step_result.h"
 #include "runtime/api/message/msg.h"
 
 enum { STEP_MS = 300, WATCH_MS = 4000, BAD_VERSION_MS = 1500 };
@@ -38,7 +39,7 @@ static Operations__UpgradeMachine *describe(arena_t *arena, const model_machine_
 }
 
 static void survey(const upgrade_model_t *m, const Steps__Step *step, arena_t *arena,
-                   Operations__StepResult *result) {
+                   Operations__SurveyResult *result) {
     result->versions = ARENA_ARRAY(arena, Operations__UpgradeVersion *, 1);
     result->versions[result->n_versions++] =
         msg_new(arena, &operations__upgrade_version__descriptor);
@@ -49,7 +50,7 @@ static void survey(const upgrade_model_t *m, const Steps__Step *step, arena_t *a
 }
 
 static const char *await_cluster(upgrade_model_t *m, const Steps__Step *step, arena_t *arena,
-                                 Operations__StepResult *result) {
+                                 Operations__TurnResult *result) {
     if (upgrade_model_has_trial(m)) return "a machine is being upgraded";
     result->machines = ARENA_ARRAY(arena, Operations__UpgradeMachine *, 1);
     result->machines[result->n_machines++] = describe(arena, machine_of(m, step));
@@ -106,10 +107,11 @@ int64_t upgrade_model_step(upgrade_model_t *m, const Steps__Step *step, arena_t 
     if (!report && restarts) begin_trial(m, step);
     if (!report) return restarts ? WATCH_MS : STEP_MS;
     report->result = msg_new(arena, &operations__step_result__descriptor);
-    if (step->action == STEPS__STEP__ACTION__SURVEY) survey(m, step, arena, report->result);
+    if (step->action == STEPS__STEP__ACTION__SURVEY)
+        survey(m, step, arena, STEP_RESULT_EDIT(arena, report->result, survey));
     if (step->action == STEPS__STEP__ACTION__SAVE_OBJECTS) map_put(&m->done, step->operation, m);
     if (step->action == STEPS__STEP__ACTION__AWAIT_CLUSTER)
-        why = await_cluster(m, step, arena, report->result);
+        why = await_cluster(m, step, arena, STEP_RESULT_EDIT(arena, report->result, turn));
     if (restarts) why = end_trial(m, step);
     if (step->action == STEPS__STEP__ACTION__END_TRIAL) give_up(m, step);
     report->err = why ? ERR_INVALID : ERR_OK;

@@ -1,4 +1,5 @@
 #include "tests/support/volumes/volume_model.h"
+#include "actors/shared/steps/step_result.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/message/msg.h"
 #include "troupe/steps.pb-c.h"
@@ -102,7 +103,7 @@ static bool is_in_use(volume_model_t *m, const char *node) {
 // ---- steps --------------------------------------------------------------------------------------
 // The data go to the node that runs the RECEIVE with the same number.
 static const char *send(volume_model_t *m, const Steps__Step *step, const model_folder_t *own,
-                        Operations__StepResult *result) {
+                        Operations__SendResult *result) {
     const char *key;
     void *value;
     if (!own->data) return "the folder is missing";
@@ -121,17 +122,21 @@ static const char *send(volume_model_t *m, const Steps__Step *step, const model_
     return "the receiver has ended";
 }
 
-static const char *move(volume_model_t *m, const Steps__Step *step,
+static const char *move(volume_model_t *m, const Steps__Step *step, arena_t *arena,
                         Operations__StepResult *result) {
     model_folder_t *f = folder_on(m, step->node, step->volumes[0]->folder);
     const bool is_late = f->fence > step->move->fence;
     switch (step->action) {
     case ACTION(MEASURE):
-    case ACTION(ADMIT): result->present = f->data != 0; return NULL;
+        STEP_RESULT_EDIT(arena, result, measure)->hasfolder = f->data != 0;
+        return NULL;
+    case ACTION(ADMIT):
+        STEP_RESULT_EDIT(arena, result, admit)->hasfolder = f->data != 0;
+        return NULL;
     case ACTION(FENCE):
         if (!is_late) f->fence = step->move->fence;
         return is_late ? "a later move has the volume" : NULL;
-    case ACTION(SEND): return send(m, step, f, result);
+    case ACTION(SEND): return send(m, step, f, STEP_RESULT_EDIT(arena, result, send));
     case ACTION(RELEASE):
         if (is_late) return "a later move has the volume";
         if (f->fence && step->move->has_moved) f->data = 0;
@@ -157,7 +162,7 @@ static const char *back_up(volume_model_t *m, const Steps__Step *step, arena_t *
                            Steps__Report *report) {
     if (step->action == ACTION(WRITE_BACKUP)) {
         m->files++;
-        report->result->repository = "repository";
+        STEP_RESULT_EDIT(arena, report->result, write)->repository = "repository";
     } else if (step->action == ACTION(GRANT_ACCESS)) {
         report->access = msg_new(arena, &steps__access__descriptor);
         report->access->location = "sesame";
@@ -169,8 +174,8 @@ static const char *back_up(volume_model_t *m, const Steps__Step *step, arena_t *
             if (!folder_on(m, step->node, name)->data) return "the folder is missing";
         }
         static const char *draft = "draft";
-        report->result->snapshots = &draft;
-        report->result->n_snapshots = step->leaves_drafts;
+        STEP_RESULT_EDIT(arena, report->result, copy)->snapshots = &draft;
+        report->result->copy->n_snapshots = step->leaves_drafts;
         m->copies += !step->leaves_drafts;
     } else if (step->action == ACTION(FINISH_COPY)) {
         expect(m, step->access && step->n_drafts == 1, "a copy is finished with its draft");
@@ -199,10 +204,10 @@ static int64_t on_step(void *arg, const Steps__Step *step, arena_t *arena, Steps
     const bool fails = rng_chance(&m->rng, m->failure_chance);
     const char *why = NULL;
     if (!fails || rng_chance(&m->rng, 0.5))
-        why = step->move ? move(m, step, report->result) : back_up(m, step, arena, report);
+        why = step->move ? move(m, step, arena, report->result) : back_up(m, step, arena, report);
     expect(m, is_stored(m, m->volumes[0]) && is_stored(m, m->volumes[1]),
            "a node has the latest data");
-    operation_complete_result(report->result);
+    step_result_complete(report->result);
     report->err = why || fails ? ERR_IO : ERR_OK;
     report->why = why ? why : fails ? "the disk has failed" : "";
     return 0;

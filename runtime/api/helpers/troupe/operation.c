@@ -113,19 +113,6 @@ const char *operation_state(arena_t *arena, const operation_t *op) {
     return or_empty(step ? step->name : status->message);
 }
 
-void operation_complete_result(Operations__StepResult *r) {
-    r->has_present = r->present;
-    r->has_equal = r->equal;
-    r->has_torn = r->torn;
-    r->has_ownmachine = r->ownmachine;
-    r->has_hook = r->hook;
-    r->has_bytes = r->bytes != 0;
-    r->has_frozenmillis = r->frozenmillis != 0;
-    r->has_timemillis = r->timemillis != 0;
-    r->has_freshmillis = r->freshmillis != 0;
-    r->has_earliermillis = r->earliermillis != 0;
-}
-
 const char *operation_part_name(const operation_t *op) {
     return object_label(&op->base, OPERATION_CREATOR) ? op->metadata->name : op->metadata->uid;
 }

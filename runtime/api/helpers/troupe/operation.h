@@ -19,6 +19,17 @@
 #define OPERATION_RUNNING   "Running"
 #define OPERATION_RELEASING "Releasing" // the phase that each ending passes
 
+// The values of `waitingReason`. The first three end by themselves.
+#define OPERATION_WAIT_OPERATION   "Operation"
+#define OPERATION_WAIT_ROTATION    "Rotation"
+#define OPERATION_WAIT_SYNC        "Sync" // of a replicated volume
+#define OPERATION_WAIT_MASTER      "Master"
+#define OPERATION_WAIT_NODE        "Node"
+#define OPERATION_WAIT_VOLUME_NODE "VolumeNode" // the node of the first volume that is Running
+#define OPERATION_WAIT_RETRY       "Retry"
+
+#define OPERATION_FOLDER_KEPT "FolderKept" // the reason of a volume that a Restore has not fetched
+
 enum { UPGRADE_TIMEOUT_S = 180, UPGRADE_TIMEOUT_MIN_S = 10 }; // for a machine's trial
 
 // The layout of all these kinds. Each spec begins with `cancel`.
@@ -43,8 +54,6 @@ const Operations__OperationStep *operation_running_step(const operation_t *op); 
 const char *operation_phase(const operation_t *op);
 // Returns its step, what it waits for, or its failure; "": none.
 const char *operation_state(arena_t *arena, const operation_t *op);
-// Marks the numbers and flags that have a value as present. Call it before the result is packed.
-void operation_complete_result(Operations__StepResult *result);
 // Returns the name under which a master keeps the objects of this Restore. A verb leaves them
 // before there is a UID, and never uses a name twice.
 const char *operation_part_name(const operation_t *op);

@@ -1,5 +1,6 @@
 // When backups are due on virtual time, and which master sends them.
 #include "actors/machine/backup/backup_schedule.h"
+#include "actors/shared/steps/step_result.h"
 #include "runtime/api/message/msg.h"
 #include <criterion/criterion.h>
 
@@ -87,7 +88,7 @@ static operation_t *backup(const char *node, int64_t wall_ms, const char *phase,
     op->status->steps = arena_dup(&arena, &step, sizeof(void *));
     op->status->n_steps = 1;
     step->result = msg_new(&arena, &operations__step_result__descriptor);
-    step->result->repository = place;
+    STEP_RESULT_EDIT(&arena, step->result, write)->repository = place;
     return op;
 }
 

@@ -13,15 +13,17 @@ TestSuite(operation_plan, .fini = done);
 #define READY "status.conditions[0].type=Ready; status.conditions[0].status=True"
 #define BACKUP \
     "metadata.name=b; metadata.uid=b; metadata.creationTimestamp.seconds=1; spec.node=m1; "
-#define STEP(index, name, state)                                                       \
-    "status.steps[" #index "].name=" name "; status.steps[" #index "].number=1" #index \
+// The steps have no titles, since no decision depends on those.
+#define STEP(index, id, state)                                                     \
+    "status.steps[" #index "].id=" id "; status.steps[" #index "].number=1" #index \
     "; status.steps[" #index "].state=" state "; "
+#define SUBJECT(index, subject) "; status.steps[" #index "].subject=" subject
 #define WRITING                                                                          \
     "status.node=m1; status.storeID=s; status.lastStep=10; status.phase=Writing; " STEP( \
-        0, "write the file", "Running") "status.steps[0].node=m1; "
+        0, "write-file", "Running") "status.steps[0].node=m1; "
 #define WRITTEN                                                    \
     "status.node=m1; status.storeID=s; status.lastStep=20; " STEP( \
-        0, "write the file", "Succeeded") "status.steps[0].result.hook=true; "
+        0, "write-file", "Succeeded") "status.steps[0].result.write.hook=true; "
 
 static const void *backup(const char *fields) { return build(&arena, backup_kind.type, fields); }
 
@@ -103,8 +105,8 @@ Test(operation_plan, a_phase_waits_for_the_holder_of_its_lock)
 Test(operation_plan, a_locked_database_is_unlocked_when_its_node_returns)
 {
     operation_view_t view = view_of(
-        BACKUP WRITTEN STEP(1, "before-backup in x/p", "Succeeded")
-            STEP(2, "record the outcome",
+        BACKUP WRITTEN STEP(1, "before-backup" SUBJECT(1, "x/p"), "Succeeded")
+            STEP(2, "record-outcome",
                  "Succeeded") "status.steps[1].pod=x/p/u; status.phase=Copying; spec.cancel=true");
     view.cluster.pods = list_of(
         build(&arena, pod_kind.type,
@@ -139,9 +141,9 @@ Test(operation_plan, text_of_a_node_is_escaped_in_the_status)
 Test(operation_plan, a_copy_that_has_failed_is_stopped_on_its_node)
 {
     operation_view_t view = view_of(BACKUP WRITTEN STEP(
-        1, "copy the volumes",
+        1, "copy-volumes",
         "Running") "status.steps[1].node=w1; status.phase=Copying; "
-                   "status.steps[0].result.repository=r; status.volumes[0].name=v; "
+                   "status.steps[0].result.write.repository=r; status.volumes[0].name=v; "
                    "status.volumes[0].claim=x/c; "
                    "status.volumes[0].node=w1; status.volumes[0].state=Running");
     view.step = (step_progress_t){.number = 11, .has_ended = true, .err = ERR_TIMEOUT};
@@ -228,9 +230,9 @@ Test(operation_plan, a_backup_names_its_master_if_there_are_several)
     cr_expect_str_eq(run_to_end(&view)->phase, "Succeeded");
 }
 
-#define SENT                                                                                \
-    WRITTEN "status.steps[0].result.repository=r; " STEP(1, "upload the file", "Succeeded") \
-        STEP(2, "run the hook", "Succeeded")
+#define SENT                                                                                  \
+    WRITTEN "status.steps[0].result.write.repository=r; " STEP(1, "upload-file", "Succeeded") \
+        STEP(2, "run-hook", "Succeeded")
 #define COPYING                                                                          \
     SENT "status.phase=Copying; status.volumes[0].name=v; status.volumes[0].claim=x/c; " \
          "status.volumes[0].node=m2; status.volumes[0].state=Running; "
@@ -289,7 +291,7 @@ Test(operation_plan, a_copy_becomes_whole_only_if_the_locked_container_has_kept_
     "status.phase=Running; status.containerStatuses[0].name=c; status.containerStatuses[0].%s"
     for (size_t i = 0; i < LENGTH_OF(changes); i++) {
         operation_view_t view =
-            view_without_m1(BACKUP COPYING STEP(3, "before-backup in x/p",
+            view_without_m1(BACKUP COPYING STEP(3, "before-backup" SUBJECT(3, "x/p"),
                                                 "Succeeded") "status.steps[3].pod=x/p/u");
         view.cluster.pods =
             list_of(build(&arena, pod_kind.type, arena_printf(&arena, LOCKED_POD, changes[0])));
@@ -327,7 +329,7 @@ Test(operation_plan, the_catalog_gets_the_time_of_each_copy_and_a_stand_in_delet
 {
     operation_view_t view = view_without_m1(BACKUP COPYING "status.volumes[0].folder=f");
     (void)decide(&view);
-    cr_expect_not_null(next_after(&view, ERR_OK, "timeMillis=7").patch);
+    cr_expect_not_null(next_after(&view, ERR_OK, "copy.timeMillis=7").patch);
     const Steps__Step *record = next_after(&view, ERR_OK, "").step;
     cr_assert(record && record->action == ACTION(RECORD_COPIES) && record->n_volumes == 1);
     cr_expect(streq(record->node, "m2") && record->backup->keeps_all);
@@ -342,9 +344,9 @@ Test(operation_plan, a_verification_follows_if_it_is_due_and_its_end_fails_no_ba
         const char *result;
         bool verifies;
     } rows[] = {{ERR_OK, "", false},
-                {ERR_IO, "present=true", false},
-                {ERR_CORRUPT, "present=true", true},
-                {ERR_OK, "present=true", true}};
+                {ERR_IO, "record.verificationDue=true", false},
+                {ERR_CORRUPT, "record.verificationDue=true", true},
+                {ERR_OK, "record.verificationDue=true", true}};
     operation_view_t view;
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         view = view_without_m1(BACKUP RECORDING);
@@ -422,8 +424,8 @@ Test(operation_plan, the_copy_of_a_claim_that_is_deleted_while_it_moves_is_dropp
 {
     for (int fails = 0; fails < 2; fails++) {
         operation_view_t view =
-            view_of_move("status.phase=Copying; " STEP(0, "measure claim c", "Succeeded")
-                             STEP(1, "mark claim c", "Succeeded"));
+            view_of_move("status.phase=Copying; " STEP(0, "measure" SUBJECT(0, "c"), "Succeeded")
+                             STEP(1, "mark" SUBJECT(1, "c"), "Succeeded"));
         const Steps__Step *step = decide(&view).request.step;
         cr_assert_not_null(step);
         cr_expect(step->action == STEPS__STEP__ACTION__DROP && step->move->is_left &&
@@ -441,8 +443,8 @@ Test(operation_plan, the_copy_of_a_claim_that_is_deleted_while_it_moves_is_dropp
 Test(operation_plan, a_claim_that_is_deleted_after_its_switch_loses_only_the_old_folder)
 {
     operation_view_t view =
-        view_of_move("status.phase=Releasing; " STEP(0, "mark claim c", "Succeeded")
-                         STEP(1, "switch claim c", "Succeeded"));
+        view_of_move("status.phase=Releasing; " STEP(0, "mark" SUBJECT(0, "c"), "Succeeded")
+                         STEP(1, "switch" SUBJECT(1, "c"), "Succeeded"));
     cr_expect_not(decide(&view).request.step->move->is_left);
     cr_expect(next_after(&view, ERR_OK, "").step->move->has_moved);
 }
@@ -487,7 +489,7 @@ Test(operation_plan, a_restore_takes_no_copy_of_the_backup_for_which_it_has_wait
     operation_view_t view = {.op = restore(RESTORE)};
     operation_plan_t plan = {.view = &view, .arena = &arena, .status = view.op->status};
     cr_expect_gt(restore_fetch(&plan)->before_ms, INT64_MAX / 2);
-    view.op = restore(RESTORE STEP(0, RESTORE_WAIT_STEP, "Succeeded"));
+    view.op = restore(RESTORE STEP(0, "await-others", "Succeeded"));
     plan.status = view.op->status;
     cr_expect_eq(restore_fetch(&plan)->before_ms, 1999);
     cr_expect_not(restore_fetch(&plan)->has_time, "only the user lets it pass over a lost copy");
@@ -497,7 +499,7 @@ Test(operation_plan, a_restore_does_not_end_while_a_node_may_still_replace_data)
 {
     operation_view_t view = view_of(BACKUP);
     view.op = restore(
-        RESTORE STEP(0, RESTORE_FETCH_STEP "x/c",
+        RESTORE STEP(0, "fetch-claim" SUBJECT(0, "x/c"),
                      "Running") "status.steps[0].node=w1; status.phase=Fetching; spec.cancel=true");
     view.cluster.nodes = list_of(build(&arena, node_kind.type, "metadata.name=w1"));
     cr_expect_str_eq(decide(&view).status->waitingfor, "node w1, to stop its step");
@@ -508,8 +510,8 @@ Test(operation_plan, a_restore_does_not_end_while_a_node_may_still_replace_data)
 Test(operation_plan, a_restore_keeps_the_warnings_of_its_steps)
 {
     operation_view_t view = view_of(BACKUP);
-    view.op =
-        restore(RESTORE STEP(0, RESTORE_FETCH_STEP "x/c", "Running") "status.steps[0].node=w1");
+    view.op = restore(
+        RESTORE STEP(0, "fetch-claim" SUBJECT(0, "x/c"), "Running") "status.steps[0].node=w1");
     view.step = (step_progress_t){.number = 10,
                                   .has_ended = true,
                                   .result = build(&arena, &operations__step_result__descriptor,
@@ -546,9 +548,9 @@ Test(operation_plan, a_fetch_waits_for_its_own_master_after_the_refusal_of_anoth
     operation_plan_t plan = {.view = &view, .arena = &arena, .cluster = &view.cluster};
     Steps__Step *fetch = local_volume_step(&arena, "m2", STEPS__STEP__ACTION__FETCH_VOLUME);
     fetch->fetch = &(Steps__Fetch)STEPS__FETCH__INIT;
-    view.op = restore(RESTORE "status.node=m1; " STEP(0, "fetch", "Failed") FORBIDDEN_ON_M2);
+    view.op = restore(RESTORE "status.node=m1; " STEP(0, "fetch-claim", "Failed") FORBIDDEN_ON_M2);
     plan.status = view.op->status;
-    cr_expect_null(restore_try_on_node(&plan, "fetch", fetch, 0));
+    cr_expect_null(restore_try_on_node(&plan, STEP_KEY(STEP_ID_FETCH_CLAIM), fetch, 0));
     cr_expect_str_eq(plan.request.grant->node, "m1");
 }
 
@@ -556,9 +558,9 @@ Test(operation_plan, a_step_whose_repetition_was_refused_is_stopped_on_its_node)
 {
     operation_view_t view = view_without_m1(BACKUP);
     view.op = restore(RESTORE "status.phase=Releasing; status.outcome=Failed; " STEP(
-        0, RESTORE_FETCH_STEP "x/c", "Failed") FORBIDDEN_ON_M2);
+        0, "fetch-claim" SUBJECT(0, "x/c"), "Failed") FORBIDDEN_ON_M2);
     const Operations__OperationStatus *status = run_to_end(&view);
     cr_assert_eq(status->n_steps, 3);
-    cr_expect_str_eq(status->steps[1]->name, PLAN_STOP_STEP);
-    cr_expect_str_eq(status->steps[2]->name, "delete the partial download");
+    cr_expect_str_eq(status->steps[1]->id, "stop-last");
+    cr_expect_str_eq(status->steps[2]->id, "drop-download");
 }

@@ -1,6 +1,8 @@
 // What an Upgrade does with each machine, which master watches it, and what it waits for.
 #include "actors/shared/operations/operation_plan.h"
 #include "actors/shared/operations/upgrade_choice.h"
+#include "actors/shared/steps/step_result.h"
+#include "runtime/api/message/msg.h"
 #include "support/build.h"
 #include <criterion/criterion.h>
 
@@ -14,14 +16,14 @@ TestSuite(upgrade_plan, .fini = done);
     "versions[" #i "].name=" name "; versions[" #i "].architecture=" processor "; "
 #define AMD VERSION(0, NEXT, "amd64")
 
-static Operations__StepResult *survey_of(const char *versions) {
-    Operations__StepResult *survey =
-        (void *)build(&arena, &operations__step_result__descriptor, versions);
+static Operations__SurveyResult *survey_of(const char *versions) {
+    Operations__SurveyResult *survey =
+        (void *)build(&arena, &operations__survey_result__descriptor, versions);
     survey->machines = ARENA_ARRAY(&arena, Operations__UpgradeMachine *, 8);
     return survey;
 }
 
-static Operations__UpgradeMachine *add(Operations__StepResult *survey, const char *name,
+static Operations__UpgradeMachine *add(Operations__SurveyResult *survey, const char *name,
                                        const char *running, const char *installed) {
     Operations__UpgradeMachine *m = (void *)build(&arena, &operations__upgrade_machine__descriptor,
                                                   "architecture=amd64; process=1");
@@ -35,7 +37,7 @@ static Operations__UpgradeMachine *add(Operations__StepResult *survey, const cha
 
 // ---- the choice ---------------------------------------------------------------------------------
 static upgrade_choice_t choice;
-static err_t choose(const Operations__StepResult *survey) {
+static err_t choose(const Operations__SurveyResult *survey) {
     return upgrade_choose(&arena, survey, &choice, NULL);
 }
 
@@ -45,7 +47,7 @@ static bool has(size_t i, const char *name, upgrade_action_t action) {
 
 Test(upgrade_plan, masters_go_first_and_each_machine_gets_the_file_for_its_processor)
 {
-    Operations__StepResult *survey = survey_of(AMD VERSION(1, "0.4.0-arm", "arm64"));
+    Operations__SurveyResult *survey = survey_of(AMD VERSION(1, "0.4.0-arm", "arm64"));
     add(survey, "a", OLD, OLD)->architecture = "arm64";
     add(survey, "m2", NEXT, OLD);
     add(survey, "m1", NEXT, NEXT);
@@ -59,7 +61,7 @@ Test(upgrade_plan, masters_go_first_and_each_machine_gets_the_file_for_its_proce
 
 Test(upgrade_plan, workers_wait_for_a_master_with_packages)
 {
-    Operations__StepResult *survey = survey_of(AMD);
+    Operations__SurveyResult *survey = survey_of(AMD);
     add(survey, "a", OLD, OLD);
     Operations__UpgradeMachine *master = add(survey, "m1", "", "");
     cr_assert(!choose(survey) && has(1, "a", UPGRADE_LATER));
@@ -76,7 +78,7 @@ Test(upgrade_plan, no_machine_may_skip_a_release_also_not_an_only_one)
 
 Test(upgrade_plan, a_file_that_was_never_installed_has_no_way_back_after_a_reboot)
 {
-    Operations__StepResult *survey = survey_of(AMD);
+    Operations__SurveyResult *survey = survey_of(AMD);
     add(survey, "m1", OLD, "");
     cr_assert(!choose(survey) && has(0, "m1", UPGRADE_BY_HAND));
 }
@@ -85,7 +87,7 @@ Test(upgrade_plan, wrong_files_and_lost_masters_refuse_the_whole_upgrade)
 {
     cr_assert_eq(choose(survey_of(AMD VERSION(1, NEXT, "amd64"))), ERR_INVALID);
     cr_assert_eq(choose(survey_of(AMD VERSION(1, "0.10.0-arm", "arm64"))), ERR_INVALID);
-    Operations__StepResult *survey = survey_of(VERSION(0, NEXT, "arm64"));
+    Operations__SurveyResult *survey = survey_of(VERSION(0, NEXT, "arm64"));
     Operations__UpgradeMachine *one = add(survey, "m1", OLD, OLD);
     cr_assert_eq(choose(survey), ERR_NOT_FOUND);
     one->architecture = "arm64";
@@ -133,17 +135,21 @@ static const Steps__Step *next_step(operation_view_t *view) {
 }
 
 // Lets all steps succeed, until one has this action for that machine.
-static const Steps__Step *run_until(operation_view_t *view, const Operations__StepResult *survey,
+static const Steps__Step *run_until(operation_view_t *view, const Operations__SurveyResult *survey,
                                     Steps__Step__Action action, const char *machine) {
     for (const Steps__Step *step; (step = next_step(view));) {
         if (step->action == action && streq(step->upgrade->machine, machine)) return step;
-        view->step = (step_progress_t){.number = step->number, .has_ended = true, .result = survey};
+        Operations__StepResult *result = msg_new(&arena, &operations__step_result__descriptor);
+        *STEP_RESULT_EDIT(&arena, result, survey) = *survey;
+        STEP_RESULT_EDIT(&arena, result, turn)->machines = survey->machines;
+        result->turn->n_machines = survey->n_machines;
+        view->step = (step_progress_t){.number = step->number, .has_ended = true, .result = result};
     }
     return NULL;
 }
 
-static Operations__StepResult *old_cluster(void) {
-    Operations__StepResult *survey = survey_of(AMD);
+static Operations__SurveyResult *old_cluster(void) {
+    Operations__SurveyResult *survey = survey_of(AMD);
     add(survey, "m1", OLD, OLD);
     add(survey, "m2", OLD, OLD);
     add(survey, "w1", OLD, OLD);
@@ -153,7 +159,7 @@ static Operations__StepResult *old_cluster(void) {
 Test(upgrade_plan, another_master_watches_a_trial_and_a_lost_one_is_replaced)
 {
     operation_view_t view = view_of();
-    const Operations__StepResult *survey = old_cluster();
+    const Operations__SurveyResult *survey = old_cluster();
     cr_expect_str_eq(run_until(&view, survey, STEPS__STEP__ACTION__RESTART, "m1")->node, "m2");
     const Steps__Step *first = run_until(&view, survey, STEPS__STEP__ACTION__RESTART, "w1");
     cr_expect(streq(first->node, "m1") && streq(first->upgrade->process, "1"));
@@ -167,7 +173,7 @@ Test(upgrade_plan, another_master_watches_a_trial_and_a_lost_one_is_replaced)
 Test(upgrade_plan, a_machine_whose_version_has_changed_meanwhile_is_not_restarted)
 {
     operation_view_t view = view_of();
-    Operations__StepResult *survey = old_cluster();
+    Operations__SurveyResult *survey = old_cluster();
     cr_assert(run_until(&view, survey, STEPS__STEP__ACTION__AWAIT_CLUSTER, "m1"));
     survey->machines[0]->installed = "0.5.0-by-hand";
     cr_expect_null(run_until(&view, survey, STEPS__STEP__ACTION__RESTART, "m1"));
@@ -179,7 +185,7 @@ Test(upgrade_plan, a_machine_whose_version_has_changed_meanwhile_is_not_restarte
 Test(upgrade_plan, a_worker_that_was_left_out_fails_it_after_all_others)
 {
     operation_view_t view = view_of();
-    Operations__StepResult *survey = old_cluster();
+    Operations__SurveyResult *survey = old_cluster();
     add(survey, "a", OLD, OLD)->problem = "it has no node";
     cr_expect(run_until(&view, survey, STEPS__STEP__ACTION__RESTART, "w1"));
     cr_expect_null(run_until(&view, survey, STEPS__STEP__ACTION__RESTART, "a"));

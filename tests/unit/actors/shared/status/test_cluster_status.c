@@ -395,10 +395,11 @@ Test(cluster_status, a_move_is_a_problem_only_if_it_is_left_or_waits_for_a_node)
     cr_expect_str_eq(ids_of(&arena, &s.status), "ClaimMoving/a/b ");
     Operations__VolumeMove *move =
         build(&arena, volumemove_kind.type,
-              "metadata.name=m;status.volumes[0].name=v;status.waitingFor=backup.troupe.io/b");
+              "metadata.name=m;status.volumes[0].name=v;status.waitingFor=any words;"
+              "status.waitingReason=Operation");
     operations_status_add(&s.status.operations, &arena, (ProtobufCMessage *[]){&move->base}, 1);
     cr_expect_str_eq(ids_of(&arena, &s.status), "");
-    move->status->waitingfor = "node n1, to release claim b";
+    move->status->waitingreason = OPERATION_WAIT_NODE;
     cr_expect_str_eq(ids_of(&arena, &s.status), "OperationWaits/volumemove.troupe.io/m ");
 }
 
