@@ -18,7 +18,7 @@ endforeach()
 set(CMAKE_C_STANDARD 23)
 set(CMAKE_C_EXTENSIONS ON)
 set(CMAKE_C_STANDARD_REQUIRED ON)
-set(CMAKE_CXX_STANDARD 23) # for two small files: pattern_re2.cc and budget_unwind.cc
+set(CMAKE_CXX_STANDARD 23) # for three small files: pattern_re2.cc, budget_unwind.cc and unicode.cc
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
@@ -97,6 +97,7 @@ pkg_check_modules(MNL REQUIRED IMPORTED_TARGET libmnl)
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 pkg_check_modules(MICROHTTPD REQUIRED IMPORTED_TARGET libmicrohttpd)
 find_library(WSLAY wslay REQUIRED)
+find_path(RAPIDJSON rapidjson/encodedstream.h REQUIRED NO_CMAKE_FIND_ROOT_PATH)
 # libzmq names Kerberos' headers (which nobody here includes) with -isystem: CMake reads that as a folder
 # when it first configures, as an option ever after, and each object would be compiled a second time.
 foreach(target ZMQ CZMQ)

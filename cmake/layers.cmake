@@ -38,7 +38,8 @@ set_source_files_properties(${hot_sources} PROPERTIES COMPILE_OPTIONS $<$<CONFIG
 troupe_layer(pattern_re2 ${CMAKE_SOURCE_DIR}/runtime/api/values/pattern_re2.cc)
 target_link_libraries(pattern_re2 PRIVATE PkgConfig::RE2)
 
-troupe_layer(troupe_runtime ${CMAKE_SOURCE_DIR}/runtime/*.c ${CMAKE_SOURCE_DIR}/runtime/base/*.cc)
+troupe_layer(troupe_runtime ${CMAKE_SOURCE_DIR}/runtime/*.c ${CMAKE_SOURCE_DIR}/runtime/base/*.cc
+    ${CMAKE_SOURCE_DIR}/runtime/format/*.cc)
 target_link_libraries(troupe_runtime PUBLIC proto_troupe proto_k8s PkgConfig::CZMQ PkgConfig::ZMQ
     PkgConfig::YAML PkgConfig::NGHTTP2 PkgConfig::GNUTLS pattern_re2 PkgConfig::MNL PkgConfig::MICROHTTPD
     PkgConfig::ZLIB PkgConfig::ISAL PkgConfig::SECCOMP ${WSLAY} Threads::Threads m)

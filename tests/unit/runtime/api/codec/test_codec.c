@@ -641,7 +641,8 @@ Test(codec, mistakes_of_editors_are_named)
         const char *yaml, *wanted;
     } ROWS[] = {
         {"a: b\nc: K\xf6ln\n",
-         "f.yaml:2: byte 0xf6 is not UTF-8; save the file in the encoding UTF-8"},
+         "f.yaml:2: a NUL, or bytes that are not UTF-8, UTF-16 or UTF-32; save the file in the "
+         "encoding UTF-8"},
         {"a:\n\tb: c\n", "f.yaml:2: a tab stands in the indentation, where YAML takes spaces only"},
         {"```yaml\na: b\n```\n", "f.yaml:1: the line is a Markdown fence, not YAML"},
         {"a: b\nkind:\xc2\xa0"
