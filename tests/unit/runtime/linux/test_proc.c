@@ -22,7 +22,7 @@ Test(proc, a_name_cannot_forge_the_fields)
 
 Test(proc, an_incomplete_line_and_a_missing_process_give_nothing)
 {
-    static const char *const lines[] = {"", "1 (a", "1 (a)", "1 (a) S 4 5", ") (" FIELDS};
+    static const char *const lines[] = {"", "1 (a", "1 (a)", "1 (a) S 4 5", (") (" FIELDS)};
     proc_stat_t stat;
     for (size_t i = 0; i < LENGTH_OF(lines); i++)
         cr_expect_not(proc_stat_parse(lines[i], &stat) || stat.parent, "%s", lines[i]);
