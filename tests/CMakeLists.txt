@@ -48,10 +48,10 @@ foreach(source ${unit_tests})
     add_dependencies(unit_tests ${name})
     target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/tests)
     target_link_libraries(${name} PRIVATE troupe_flags ${test_libs} troupe_actors ${test_framework})
-    if(source MATCHES "/unit/cli/([a-z]+)/")
+    file(STRINGS ${source} of_program REGEX "^#include \"cli/" LIMIT_COUNT 1)
+    file(RELATIVE_PATH place ${CMAKE_CURRENT_SOURCE_DIR} ${source})
+    if("${place} ${of_program}" MATCHES "cli/([a-z]+)/")
         target_link_libraries(${name} PRIVATE cli_${CMAKE_MATCH_1})
-    elseif(name MATCHES "^test_simulate") # some of them test the plan of a verb
-        target_link_libraries(${name} PRIVATE cli_troupe)
     endif()
     target_compile_definitions(${name} PRIVATE SOURCE_DIR="${CMAKE_SOURCE_DIR}")
     # A test's own code compiles four times faster so. The code under test is optimised and fully checked.
