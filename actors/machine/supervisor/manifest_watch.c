@@ -86,6 +86,7 @@ static bool look_at_folder(manifest_watch_t *w, int64_t now_ms) {
 
 static void run_ended(manifest_watch_t *w, bool has_failed, int64_t now_ms) {
     w->pid = 0;
+    w->has_reported_hang = false; // the run has replaced the report
     w->delay_ms = has_failed ? backoff_next_ms(retry_backoff, w->delay_ms) : 0;
     w->retry_ms = has_failed ? now_ms + w->delay_ms : 0;
 }
@@ -104,17 +105,18 @@ static void start(manifest_watch_t *w, int64_t now_ms) {
 }
 
 // The folder must be the same at two looks, so that a file is not applied while it is being copied.
+// The looks go on during a run, since that hangs with the folder and then reports nothing.
 int64_t manifest_watch_look(manifest_watch_t *w) {
     int64_t now_ms = clock_monotonic_ms();
     int status = 0;
     if (w->pid && waitpid(w->pid, &status, WNOHANG)) run_ended(w, status != 0, now_ms);
-    if (w->vars && !w->pid && now_ms >= w->look_ms) {
+    if (w->vars && now_ms >= w->look_ms) {
         uint64_t before = w->seen;
         bool is_read = look_at_folder(w, now_ms);
         w->look_ms = now_ms + LOOK_MS;
         if (is_read && before && !w->seen) drop_report(w, now_ms);
         bool is_due = w->seen != w->applied || (w->retry_ms && now_ms >= w->retry_ms);
-        if (is_read && w->seen && w->seen == before && is_due) start(w, now_ms);
+        if (!w->pid && is_read && w->seen && w->seen == before && is_due) start(w, now_ms);
     }
     return w->pid ? now_ms + REAP_MS : w->seen || w->reading ? w->look_ms : INT64_MAX;
 }
