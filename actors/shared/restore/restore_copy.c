@@ -58,10 +58,38 @@ static bool free_host_ports(Core__Container *const *containers, size_t len) {
     return has_freed;
 }
 
+// Any other source, such as a hostPath or an NFS share, has the data of the original.
+static bool is_of_namespace(const Core__VolumeSource *source) {
+    return !source || source->emptydir || source->persistentvolumeclaim || source->ephemeral ||
+           source->configmap || source->secret || source->projected || source->downwardapi ||
+           source->image || source->gitrepo;
+}
+
+static bool mount_read_only(Core__Container *const *containers, size_t len, const char *volume) {
+    bool has_changed = false;
+    for (size_t i = 0; i < len; i++)
+        for (size_t k = 0; k < containers[i]->n_volumemounts; k++) {
+            Core__VolumeMount *mount = containers[i]->volumemounts[k];
+            if (mount->readonly || !streq(or_empty(mount->name), volume)) continue;
+            mount->has_readonly = mount->readonly = true;
+            has_changed = true;
+        }
+    return has_changed;
+}
+
 static void close_pods(const Core__PodSpec *pods, text_t *changes) {
     bool has_freed = free_host_ports(pods->containers, pods->n_containers);
     has_freed |= free_host_ports(pods->initcontainers, pods->n_initcontainers);
     if (has_freed) note_change(changes, "without its hostPort");
+    for (size_t i = 0; i < pods->n_volumes; i++) {
+        const char *name = or_empty(pods->volumes[i]->name);
+        if (is_of_namespace(pods->volumes[i]->volumesource)) continue;
+        bool has_changed = mount_read_only(pods->containers, pods->n_containers, name);
+        has_changed |= mount_read_only(pods->initcontainers, pods->n_initcontainers, name);
+        if (has_changed)
+            note_change(changes,
+                        arena_printf(changes->arena, "with its volume %s read-only", name));
+    }
 }
 
 // Annotations ask for addresses, names in DNS and tunnels, and each add-on has its own.

@@ -1,7 +1,8 @@
 // restore_copy - changes an object for a copy of its namespace. Pure.
 //
 // A copy must never get the clients of its original, also not while the original is deleted and
-// made anew. So nothing outside the cluster leads to it, and it starts no scheduled work.
+// made anew. So nothing outside the cluster leads to it, it starts no scheduled work, and it
+// writes to no volume that it shares with the original.
 #pragma once
 #include "actors/shared/restore/restore_object.h"
 

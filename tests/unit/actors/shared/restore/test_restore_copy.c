@@ -88,3 +88,30 @@ Test(restore_copy, a_cron_job_is_suspended_and_takes_no_port_of_a_node)
     cr_expect_eq(job->spec->jobtemplate->spec->template_->spec->containers[0]->ports[0]->hostport,
                  0);
 }
+
+Test(restore_copy, a_copy_writes_to_no_volume_of_its_original)
+{
+    static const struct {
+        const char *source;
+        bool is_shared;
+    } rows[] = {{"hostPath.path=/srv/photos", true},
+                {"nfs.server=nas", true},
+                {"csi.driver=smb.example.com", true},
+                {"persistentVolumeClaim.claimName=data", false},
+                {"emptyDir.medium=Memory", false}};
+    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
+        Core__Pod *pod =
+            build(&arena, pod_kind.type,
+                  arena_printf(&arena,
+                               "spec.volumes[0].name=v; spec.volumes[0].volumeSource.%s;"
+                               "spec.initContainers[0].volumeMounts[0].name=v;"
+                               "spec.containers[0].volumeMounts[0].name=v;"
+                               "spec.containers[0].volumeMounts[1].name=other",
+                               rows[i].source));
+        cr_expect_str_eq(or_empty(copy(&pod_kind, pod).changes),
+                         rows[i].is_shared ? "with its volume v read-only" : "");
+        cr_expect_eq(pod->spec->containers[0]->volumemounts[0]->readonly, rows[i].is_shared);
+        cr_expect_eq(pod->spec->initcontainers[0]->volumemounts[0]->readonly, rows[i].is_shared);
+        cr_expect_not(pod->spec->containers[0]->volumemounts[1]->readonly);
+    }
+}
