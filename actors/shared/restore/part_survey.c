@@ -169,6 +169,7 @@ static err_t plan_object(part_survey_t *p, const Steps__PartObject *stored, why_
     if (!kind || !o.message) {
         text_addf(&p->unreadable, "    %s\n", problem_escape(p->arena, stored->place));
         p->batch->unreadable += !p->claim;
+        restore_batch_leave_out(p->batch, stored->place);
         return ERR_OK;
     }
     const char *name = object_meta_read(o.message)->name;

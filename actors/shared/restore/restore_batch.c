@@ -1,5 +1,6 @@
 #include "actors/shared/restore/restore_batch.h"
 #include "actors/shared/helm/helm_inputs.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
 #include "actors/shared/routing/object_age.h"
 #include "actors/shared/store_keys/object_keys.h"
 #include "actors/shared/volumes/local_volume.h"
@@ -86,6 +87,10 @@ err_t restore_batch_add(restore_batch_t *b, const char *source, const restore_ob
                    o->kind == &persistentvolumeclaim_kind ? ". It stays while a pod uses it" : "");
 }
 
+void restore_batch_leave_out(restore_batch_t *b, const char *place) {
+    if (!b->lost_policy) b->lost_policy = gateway_api_policy_at(place);
+}
+
 // ---- texts --------------------------------------------------------------------------------------
 const char *restore_batch_describe(arena_t *arena, const restore_item_t *r) {
     if (r->note) return r->note;
@@ -168,6 +173,16 @@ static err_t check_class(restore_client_t *c, const restore_item_t *r, why_t *wh
                    "the data of %s need the provisioner %s, and the class %s has another one now. "
                    "Create the class as it was, and type the command again",
                    restore_object_name(c->arena, &r->object), needed, name);
+}
+
+// Without its access policy, a route would serve everybody.
+static err_t check_policy(const restore_batch_t *b, const restore_item_t *r, why_t *why) {
+    if (!b->lost_policy || r->present || !streq(r->object.kind->group, GATEWAY_API_GROUP))
+        return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "%s would come back without the %s that may restrict access to it. Bring the "
+                   "CustomResourceDefinition of that kind back, and type the command again",
+                   restore_object_name(b->client->arena, &r->object), b->lost_policy);
 }
 
 // ---- the plan -----------------------------------------------------------------------------------
@@ -273,6 +288,7 @@ static err_t add_to_plan(restore_batch_t *b, restore_item_t *r, const map_t *by_
         return add_namespace(b, r, why);
     }
     err_t err = check_class(b->client, r, why);
+    if (!err) err = check_policy(b, r, why);
     if (!err && !r->present) err = restore_batch_find_holds(b->client, &r->object, &holds, why);
     if (!err) err = add_namespace(b, r, why);
     if (err) return err;

@@ -148,6 +148,7 @@ static err_t plan_copy(undelete_survey_t *u, const deleted_copy_t *copy, bool is
     if (!kind && belongs) {
         u->batch->plan->has_leftout = true;
         u->batch->plan->leftout++;
+        restore_batch_leave_out(u->batch, copy->place);
         restore_batch_warn(u->batch,
                            "%s: is left out, until its CustomResourceDefinition is back\n",
                            deleted_copies_name(u->client, copy));

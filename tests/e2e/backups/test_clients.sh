@@ -63,3 +63,16 @@ check "a Gateway whose address is taken waits" until_true 60 waits
 ctl delete service/other > /dev/null
 check "then all have their addresses" until_true 60 has_addresses
 check "and the older Ingress has its host" until_true 60 has_site
+
+# ---- a route needs its access policy --------------------------------------------------------------------------------
+gateway_api_definition gateway.envoyproxy.io SecurityPolicy securitypolicies | ctl apply -f - > /dev/null
+ctl create namespace guarded > /dev/null
+gateway_api_object HTTPRoute admin 'parentRefs: [{namespace: edge, name: outer}]' | ctl apply -n guarded -f - > /dev/null
+await 30 apply_text '{apiVersion: gateway.envoyproxy.io/v1, kind: SecurityPolicy, metadata: {name: login, namespace: guarded},
+    spec: {basicAuth: {}, targetRefs: [{kind: HTTPRoute, name: admin}]}}'
+t m1 backup > /dev/null
+ctl delete namespace guarded --timeout=120s > /dev/null
+ctl delete crd securitypolicies.gateway.envoyproxy.io > /dev/null
+check_text "an undelete opens no route" 'without the SecurityPolicy' "$(t m1 undelete namespace/guarded --yes 2>&1)"
+check_text "nor does a restore" 'without the SecurityPolicy' "$(t m1 restore --only guarded --yes 2>&1)"
+check_empty "so the route stays deleted" ctl get httproutes -A -o name

@@ -30,6 +30,16 @@ bool gateway_api_reads(const char *group, const char *plural) {
     return false;
 }
 
+const char *gateway_api_policy_at(const char *place) {
+    for (gateway_api_kind_t k = GATEWAY_API_FIRST_FOREIGN; k < GATEWAY_API_KINDS; k++) {
+        char start[128];
+        snprintf(start, sizeof start, "%s/%s/", gateway_api_names[k].group,
+                 gateway_api_names[k].plural);
+        if (has_prefix(place, start)) return gateway_api_names[k].name;
+    }
+    return nullptr;
+}
+
 kind_t gateway_api_kind(gateway_api_kind_t kind, const char *version) {
     kind_t row = any_custom_kind;
     row.group = gateway_api_names[kind].group;

@@ -60,6 +60,9 @@ extern const gateway_api_names_t gateway_api_names[GATEWAY_API_KINDS];
 
 // Returns true if the plan reads the objects of this kind.
 bool gateway_api_reads(const char *group, const char *plural);
+// Returns the kind of access policy whose objects lie at this place of the store, which is
+// GROUP/PLURAL/…; or nullptr.
+const char *gateway_api_policy_at(const char *place);
 // Returns a row that suffices to list and watch the kind. It borrows `version`.
 kind_t gateway_api_kind(gateway_api_kind_t kind, const char *version);
 // Returns the value of PREFIX + NAME in the ConfigMap, or NULL. `map` may be NULL.
