@@ -287,21 +287,23 @@ local function find_rule(r, id, hosts)
     ends[#ends + 1] = at - 1
     if #ends > SEGMENTS_MAX then break end
   end
+  local spared_len, failure = 0, nil -- of the longest fence so far, which holds at wider hosts, too
   for _, host in ipairs(hosts) do
     local start = id .. '|' .. host .. '|'
-    local is_fenced = try(r, start .. '~')
-    if is_fenced and not r.spared_len then return true end
-    local failure = r.failure
-    r.failure, r.depth = nil, #ends - 1
+    if try(r, start .. '~') then
+      if not r.spared_len then return true end
+      if r.spared_len > spared_len then spared_len, failure = r.spared_len, r.failure end
+    end
+    r.spared_len, r.failure, r.depth = nil, nil, #ends - 1
     if try(r, start .. '=' .. path) then return true end
     for i = #ends, 1, -1 do
-      if is_fenced and ends[i] < r.spared_len then break end
+      if ends[i] < spared_len then break end
       r.depth = i - 1
       if try(r, start .. path:sub(1, ends[i])) then return true end
     end
-    r.failure = failure
-    if is_fenced then return true end
   end
+  r.failure = failure
+  return spared_len > 0
 end
 
 local function answer(r, status)

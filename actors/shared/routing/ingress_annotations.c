@@ -6,7 +6,8 @@
 
 #define OWN_PREFIX     "troupe.io/"
 #define SERVICE_PREFIX "traefik.ingress.kubernetes.io/service."
-enum { LIST_MAX_BYTES = 300 }; // of the keys in one event
+#define KONG_PLUGINS   "konghq.com/plugins" // on a Service, too
+enum { LIST_MAX_BYTES = 300 };              // of the keys in one event
 
 static const char *const other_controllers[] = {"ingress.kubernetes.io",
                                                 "haproxy.org",
@@ -133,7 +134,7 @@ static ingress_annotations_t read_all(arena_t *arena, const Meta__ObjectMeta *me
     ingress_annotations_t found = {0};
     for (size_t i = 0; i < meta->n_annotations; i++) {
         const char *key = or_empty(meta->annotations[i]->key), *slash = strchr(key, '/');
-        if (!slash || !has_prefix(key, only_prefix)) continue;
+        if (!slash || !(has_prefix(key, only_prefix) || streq(key, KONG_PLUGINS))) continue;
         const char *name = slash + 1, *value = or_empty(meta->annotations[i]->value);
         if (!streq(key, OWN_PREFIX "ssl-redirect") &&
             !is_of_other_controller(key, (size_t)(slash - key))) {

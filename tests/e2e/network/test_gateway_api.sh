@@ -256,6 +256,10 @@ check "the other rule serves" is ' 200$' fetch http://guarded/
 for path in 'admin;x' Admin admin.php ';x/admin' 'x/..;/admin'; do check "its fence has /$path" is ' 500$' fetch "http://guarded/$path"; done
 put HTTPRoute help "parentRefs: [{name: web}], hostnames: [guarded], rules: [{matches: [{path: {value: /admin/help}}], $(to 8001)}]"
 soon "but no longer path" ' 200$' fetch http://guarded/admin/help
+put HTTPRoute wider "parentRefs: [{name: web}], rules: [{matches: [{path: {value: /administrator}}], $(to 8001)}]"
+soon "also if that is a path for all hosts" ' 200$' fetch http://guarded/administrator
+check "and the fence stays" is ' 500$' fetch http://guarded/Admin
+ctl delete httproute wider > /dev/null
 route hop "{$(to 8001)}"
 soon "a client cannot have the pod drop a header" '^\[\] 200$' fetch -H 'Connection: X-Real-IP' http://hop/
 check "also with an upgrade" is '^\[upgrade\] 200$' fetch -H 'Connection: X-Real-IP, Upgrade' -H 'Upgrade: other' http://hop/

@@ -94,6 +94,9 @@ void gateway_api_check_fields(gateway_api_planner_t *p, gateway_api_fault_t *fau
 // object. `section` "" stands for the whole object.
 bool gateway_api_check_protection(gateway_api_planner_t *p, gateway_api_fault_t *fault,
                                   const gateway_api_object_t *object, const char *section);
+// The same for the Service of a backend, and for its port.
+bool gateway_api_check_backend(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                               const ingress_upstream_t *backend);
 // Returns the key of the object that the reference names, or NULL if no ReferenceGrant allows it.
 const char *gateway_api_resolve(gateway_api_planner_t *p, const gateway_api_object_t *from,
                                 const node_t *reference, const char *kind,

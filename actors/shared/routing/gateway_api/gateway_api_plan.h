@@ -11,7 +11,8 @@
 //     ID|HOST|PATH     the rules, best first, separated by "!". "=" precedes an exact path.
 //                      HOST is as the route names it, so a more specific one goes first.
 //                      The path "~" has the fences of failing rules. One goes before all rules of
-//                      its host, except those with a path of the length that its step `spare` names
+//                      its host and of wider ones, except those with a path of the length that its
+//                      step `spare` names
 //
 // A rule is a list of steps: "method,GET|set,x-a,b|to,1,default_web_80". Users' text is
 // percent-encoded. actors/proxy/ingress/gateway_api.lua performs the steps.

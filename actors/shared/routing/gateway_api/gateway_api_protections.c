@@ -37,6 +37,7 @@ static bool restricts_access(gateway_api_kind_t kind, const node_t *spec) {
     static const char *const of_traffic[] = {"auth", "jwt", "rbac", "acl", "extProc", nullptr};
     static const char *const harmless[] = {"targetRef", "targetRefs", "targetSelectors",
                                            "mergeType", "cors",       nullptr};
+    if (kind == GATEWAY_API_ISTIO) return true; // an empty one allows nothing
     if (!spec || spec->type != NODE_MAP) return false;
     if (kind == GATEWAY_API_ENVOY_CLIENTS) return has_field_with(spec, of_clients, 1);
     if (kind == GATEWAY_API_KGATEWAY || kind == GATEWAY_API_AGENTGATEWAY)
@@ -100,6 +101,18 @@ static const char *source_key(gateway_api_planner_t *p, const char *kind, const 
     return arena_printf(&p->scratch, "%s %s", kind, ns);
 }
 
+// Without a reference, a policy of Istio selects pods of its namespace. Istio would make pods for
+// each Gateway there, and only the label with the Gateway's name is known.
+static void add_pod_selection(gateway_api_planner_t *p, const char *ns, const char *policy,
+                              const node_t *spec) {
+    const char *gateway =
+        node_get_str(node_get(node_get(spec, "selector"), "matchLabels"), GATEWAY_NAME_LABEL);
+    if (gateway) return add_named(p, target_key(p, "Gateway", ns, gateway, ""), policy);
+    if (node_get(spec, "targetRef") || gateway_api_first(spec, "targetRefs")) return;
+    add_selection(p, &p->selections, target_key(p, "Gateway", ns, "", ""),
+                  (gateway_api_selection_t){.policy = policy, .kind = "Gateway", .section = ""});
+}
+
 // `far` gets the selections that reach other namespaces, by the kind and namespace of the policy.
 static void add_policy(gateway_api_planner_t *p, const gateway_api_object_t *object, map_t *far) {
     const node_t *spec = gateway_api_spec(&p->scratch, object);
@@ -108,10 +121,7 @@ static void add_policy(gateway_api_planner_t *p, const gateway_api_object_t *obj
     const char *policy = arena_printf(p->arena, "%s %s/%s", kind, ns, object->name);
     if (node_get(spec, "targetRef")) add_reference(p, ns, policy, node_get(spec, "targetRef"));
     GATEWAY_API_EACH(one, spec, "targetRefs") add_reference(p, ns, policy, one);
-    // Istio selects the pods that it makes for a Gateway.
-    const char *gateway =
-        node_get_str(node_get(node_get(spec, "selector"), "matchLabels"), GATEWAY_NAME_LABEL);
-    if (gateway) add_named(p, target_key(p, "Gateway", ns, gateway, ""), policy);
+    if (object->kind == GATEWAY_API_ISTIO) add_pod_selection(p, ns, policy, spec);
     GATEWAY_API_EACH(one, spec, "targetSelectors") {
         const gateway_api_selection_t found = read_selection(p, policy, one);
         add_selection(p, &p->selections, target_key(p, found.kind, ns, "", found.section), found);
@@ -151,30 +161,47 @@ void gateway_api_add_protections(gateway_api_planner_t *p) {
 
 // ---- questions ----------------------------------------------------------------------------------
 
-static const char *find_protection(gateway_api_planner_t *p, const gateway_api_object_t *object,
+static const char *find_protection(gateway_api_planner_t *p, const char *kind,
+                                   const ProtobufCMessage *object, const char *ns, const char *name,
                                    const char *section) {
-    if (!is_empty(object_annotation(object->message, GATEWAY_API_KONG_PLUGINS)))
+    if (!is_empty(object_annotation(object, GATEWAY_API_KONG_PLUGINS)))
         return "the annotation " GATEWAY_API_KONG_PLUGINS;
     if (!map_len(&p->protected) && !map_len(&p->selections)) return nullptr;
-    const char *kind = gateway_api_names[object->kind].name;
-    const char *named =
-        map_get(&p->protected, target_key(p, kind, object->ns, object->name, section));
+    const char *named = map_get(&p->protected, target_key(p, kind, ns, name, section));
     if (named) return named;
     for (const gateway_api_selection_t *s =
-             map_get(&p->selections, target_key(p, kind, object->ns, "", section));
+             map_get(&p->selections, target_key(p, kind, ns, "", section));
          s; s = s->next)
         if (s->total_bytes > SELECTORS_MAX_BYTES || !s->selector ||
-            selector_matches(s->selector, object->message))
+            selector_matches(s->selector, object))
             return s->policy;
     return nullptr;
 }
 
-bool gateway_api_check_protection(gateway_api_planner_t *p, gateway_api_fault_t *fault,
-                                  const gateway_api_object_t *object, const char *section) {
-    const char *cause = find_protection(p, object, section);
-    if (!cause) return true;
+static bool refuse_for(gateway_api_planner_t *p, gateway_api_fault_t *fault, const char *cause) {
     return gateway_api_fail(p, fault, GATEWAY_API_PROTECTED,
                             "requests are refused, because %s may restrict access and Troupe does "
                             "not implement it; remove it, or use a class of its controller",
                             cause);
+}
+
+bool gateway_api_check_protection(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                                  const gateway_api_object_t *object, const char *section) {
+    const char *cause = find_protection(p, gateway_api_names[object->kind].name, object->message,
+                                        object->ns, object->name, section);
+    return !cause || refuse_for(p, fault, cause);
+}
+
+bool gateway_api_check_backend(gateway_api_planner_t *p, gateway_api_fault_t *fault,
+                               const ingress_upstream_t *backend) {
+    const Meta__ObjectMeta *meta = backend->service->metadata;
+    const char *const sections[] = {"", or_empty(backend->port->name)};
+    for (size_t i = 0; i < LENGTH_OF(sections); i++) {
+        const char *cause = find_protection(p, "Service", &backend->service->base, meta->namespace_,
+                                            meta->name, sections[i]);
+        if (cause)
+            return refuse_for(p, fault,
+                              arena_printf(&p->scratch, "%s for Service %s", cause, meta->name));
+    }
+    return true;
 }

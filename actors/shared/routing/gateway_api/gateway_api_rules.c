@@ -2,7 +2,7 @@
 //
 // A rule with a filter or a field that Troupe lacks answers with an error. A match that Troupe
 // lacks is dropped. If a rule has both, it fails for all requests that the match might have taken.
-// A rule that an access policy targets answers 403.
+// A rule answers 403 if an access policy targets it, or one of its backends.
 //
 // Such a rule may guard its paths, so each of its matches also gets a fence (ingress_fence.h).
 #include "actors/shared/routing/gateway_api/gateway_api_inner.h"
@@ -27,7 +27,8 @@ typedef struct {
     gateway_api_fault_t protection; // the first access policy for the route or one of its rules
     const char *failure; // the action of all rules, or NULL if they are judged one by one
     bool has_served_rule;
-    bool is_terminated; // as in a match
+    bool has_protected_backend; // in the present rule
+    bool is_terminated;         // as in a match
 } gateway_api_reader_t;
 
 static bool refuse(gateway_api_reader_t *r, const char *what, const char *name) {
@@ -251,6 +252,7 @@ static bool add_backends(gateway_api_reader_t *r, text_t *steps, const node_t *r
                      FIELDS("group", "kind", "namespace", "name", "port", "weight", "filters"));
         is_valid &= add_filters(r, steps, one, &(ptrdiff_t){room_bytes});
         if (!backend) continue;
+        r->has_protected_backend |= !gateway_api_check_backend(r->p, &r->protection, backend);
         gateway_api_use_t use = {.backend = backend, .next = r->rules.uses};
         r->rules.uses = arena_dup(r->p->arena, &use, sizeof use);
     }
@@ -406,6 +408,7 @@ static void add_rule(gateway_api_reader_t *r, const node_t *rule) {
     bool is_stream = r->route->object.kind >= GATEWAY_API_TLS;
     text_t actions = {.arena = &r->p->scratch};
     r->number++;
+    r->has_protected_backend = false;
     bool is_valid =
         has_only(r, rule, is_stream ? of_streams : known) && has_lists(r, rule, FIELDS("matches"));
     ptrdiff_t room_bytes = GATEWAY_API_FILTERS_MAX_BYTES;
@@ -415,6 +418,7 @@ static void add_rule(gateway_api_reader_t *r, const node_t *rule) {
     const char *name = gateway_api_text(rule, "name", ""), *failure = r->failure;
     if (*name && !gateway_api_check_protection(r->p, &r->protection, &r->route->object, name))
         failure = GATEWAY_API_REFUSE;
+    if (r->has_protected_backend) failure = GATEWAY_API_REFUSE;
     if (!failure && !is_valid) failure = GATEWAY_API_FAIL;
     const node_t *match = is_stream ? NULL : gateway_api_first(rule, "matches");
     const char *kept = failure ? failure : arena_strdup(r->p->arena, text_str(&actions));

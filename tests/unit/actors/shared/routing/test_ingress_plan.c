@@ -27,6 +27,9 @@ static const Core__Service *find_service(void *arena, const char *key) {
         return build(arena, &core__service__descriptor,
                      "spec.ports[0].port=80;"
                      "metadata.annotations[traefik.ingress.kubernetes.io/service.middlewares]=x");
+    if (streq(key, "d/kong"))
+        return build(arena, &core__service__descriptor,
+                     "spec.ports[0].port=80; metadata.annotations[konghq.com/plugins]=login");
     if (!streq(key, "d/web")) return NULL;
     return build(arena, &core__service__descriptor,
                  "spec.ports[0].port=80; spec.ports[1].port=81; spec.ports[1].name=admin;"
@@ -222,6 +225,8 @@ Test(ingress_plan, a_canary_and_a_protected_service_get_no_requests)
                INGRESS("b", 2, "", "rules: [" RULE("h", PATH("Prefix", "/", TO("number: 81"))) "]"),
            "prefix h d_web_81\na NotServed\n");
     expect(INGRESS("a", 1, "", "defaultBackend: {service: {name: guarded, port: {number: 80}}}"),
+           "default  refused\na UnsupportedProtection\n");
+    expect(INGRESS("a", 1, "", "defaultBackend: {service: {name: kong, port: {number: 80}}}"),
            "default  refused\na UnsupportedProtection\n");
 }
 

@@ -49,6 +49,14 @@ Test(gateway_api_protections, a_policy_closes_exactly_its_target)
     ASSERT_NO_LEAKS();
 }
 
+Test(gateway_api_protections, a_policy_for_a_service_closes_the_rules_that_lead_to_it)
+{
+    expect_open(POLICY("AuthorizationPolicy", "d", "targetRefs: [{kind: Service, name: web}]"),
+                "s| ");
+    expect_open(POLICY("AuthorizationPolicy", "d", "targetRefs: [{kind: Service, name: db}]"),
+                EVERYTHING);
+}
+
 Test(gateway_api_protections, a_policy_reaches_another_namespace_only_with_its_grant)
 {
 #define FAR LOGIN("f", "targetSelectors: [{kind: HTTPRoute, namespaces: {from: All}}]")
@@ -72,7 +80,11 @@ Test(gateway_api_protections, only_policies_that_may_restrict_access_count)
     expect_open(POLICY("TrafficPolicy", "d", "extAuth: {}, " OF_R), "s| t| ");
     expect_open(POLICY("AgentgatewayPolicy", "d", "traffic: {authorization: {}}, " OF_R), "s| t| ");
     expect_open(POLICY("AuthPolicy", "d", OF_R), "s| t| ");
-    expect_open(POLICY("AuthorizationPolicy", "d", "selector: {matchLabels: {app: a}}"),
+    expect_open(POLICY("AuthorizationPolicy", "d", "selector: {matchLabels: {app: a}}"), "");
+    expect_open(POLICY("AuthorizationPolicy", "d", ""), "");
+    expect_open(POLICY("AuthorizationPolicy", "e", ""), EVERYTHING);
+    expect_open(POLICY("AuthorizationPolicy", "d",
+                       "selector: {matchLabels: {" GATEWAY_API_GROUP "/gateway-name: other}}"),
                 EVERYTHING);
     expect_open(POLICY("AuthorizationPolicy", "d",
                        "selector: {matchLabels: {" GATEWAY_API_GROUP "/gateway-name: g}}"),
