@@ -9,6 +9,7 @@ bool host_data_may_be_at(const char *path, const char *type) {
         "/etc/cni",     "/opt/cni",        "/var/lib/kubelet",
         "/var/lib/cni", "/var/lib/calico", "/var/lib/containerd"};
     if (streq(or_empty(type), "Socket") || has_suffix(or_empty(type), "Device")) return false;
+    if (has_prefix(path, "/run/media/")) return true; // desktops mount disks there
     for (size_t i = 0; i < LENGTH_OF(of_system); i++) {
         const size_t len = strlen(of_system[i]);
         if (has_prefix(path, of_system[i]) && (!path[len] || path[len] == '/')) return false;

@@ -38,6 +38,7 @@ Test(backup_gaps, a_pod_has_a_gap_where_it_writes_to_the_host_or_runs_an_importe
         {HOST_PATH "/srv/$(id)", "", "'" BACKUP_GAPS_KEY "=/srv/$(id)'"},
         {HOST_PATH "/srv/a", WITHOUT "app:1,/srv/a"},
         {HOST_PATH "/srv/a; spec.containers[0].volumeMounts[0].readOnly=true", ""},
+        {HOST_PATH "/run/media/a/disk", "", "/run/media/a/disk on w1"},
         {HOST_PATH "/run/lock", ""},
         {HOST_PATH "/srv/s; spec.volumes[0].volumeSource.hostPath.type=Socket", ""},
         {POD "spec.initContainers[0].image=app:1", "", "shop: the imported image app:1;"},
