@@ -114,7 +114,8 @@ static void find_on_master(arena_t *arena, const topology_t *t, text_t *findings
     client_destroy(&client);
     if (err)
         text_addf(findings,
-                  "the cluster's objects cannot be checked; start Troupe, and try again: %s\n",
+                  "the cluster's objects cannot be checked; start the installed version, and try "
+                  "again: %s\n",
                   why.text);
 }
 

@@ -89,23 +89,34 @@ static err_t check_start(arena_t *arena, const topology_vars_t *vars, topology_t
     return err ? why_wrap(why, err, "it would not start") : ERR_OK;
 }
 
-// The next step comes first, because a long reason is cut. `all` gets each finding.
-static err_t check_defaults(arena_t *arena, const topology_t *t, text_t *all, why_t *why) {
-    changed_defaults_find(arena, t, all);
-    if (!all->len) return ERR_OK;
+// A long reason is cut. So the next step comes first, and findings that may not fit go to `rest`.
+static err_t check_defaults(arena_t *arena, const topology_t *t, text_t *rest, why_t *why) {
+    constexpr size_t SHOWN_MAX_BYTES = WHY_TEXT_MAX / 2;
+    text_t all = {.arena = arena};
+    size_t count = 0;
+    changed_defaults_find(arena, t, &all);
+    if (!all.len) return ERR_OK;
+    for (const char *c = all.at; *c; c++) count += *c == '\n';
+    const bool is_long = all.len > SHOWN_MAX_BYTES;
+    if (is_long) text_addf(rest, "All that would fail:\n%s", all.at);
     return why_set(why, ERR_CONFLICT,
                    "the safer defaults of " TROUPE_VERSION " may stop something that works now. "
                    "Change it, or accept that on this machine: sudo touch "
-                   "%s/" CHANGED_DEFAULTS_ACCEPTED "\n%.*s",
-                   t->vars.config, (int)all->len - 1, all->at);
+                   "%s/" CHANGED_DEFAULTS_ACCEPTED "\n%s%.*s",
+                   t->vars.config,
+                   is_long ? arena_printf(arena,
+                                          "There are %zu findings. `upgrade --check` of the new "
+                                          "program lists all. They begin with:\n",
+                                          count)
+                           : "",
+                   (int)all.len - 1, all.at);
 }
 
 err_t upgrade_check_start(arena_t *arena, const topology_vars_t *vars, text_t *warnings,
                           why_t *why) {
     topology_t topology;
-    text_t findings = {.arena = arena};
     const err_t err = check_start(arena, vars, &topology, warnings, why);
-    return err ? err : check_defaults(arena, &topology, &findings, why);
+    return err ? err : check_defaults(arena, &topology, warnings, why);
 }
 
 err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) {
@@ -118,8 +129,7 @@ err_t upgrade_check_machine(const store_ops_t *o, arena_t *arena, why_t *why) {
            text_str(&warnings));
     text_t findings = {.arena = arena};
     err = check_defaults(arena, &topology, &findings, why);
-    if (err && !strstr(why->text, arena_strndup(arena, findings.at, findings.len - 1)))
-        printf("All that would fail:\n%s", findings.at);
+    fputs(text_str(&findings), stdout);
     if (err) return err;
     return role_is_in(&topology, "store") ? check_member(o, arena, why)
                                           : upgrade_check_worker(&topology, arena, why);

@@ -4,7 +4,7 @@
 #include "actors/machine/admin/store_ops.h"
 
 // ERR_OK: this program would start with the machine's configuration and data. It adds the lines of
-// warnings to `warnings`.
+// warnings to `warnings`, and the findings that are too long for `why`.
 err_t upgrade_check_start(arena_t *arena, const topology_vars_t *vars, text_t *warnings,
                           why_t *why) MUST_USE;
 // Fails while a master has an older release, and else prints that the worker may be restarted.

@@ -25,6 +25,7 @@ static err_t prepare_machine(arena_t *arena, const store_ops_t *ops, const char 
     text_t warnings = {.arena = arena};
     topology_t topology;
     err_t err = upgrade_check_start(arena, &ops->vars, &warnings, why);
+    if (err) fputs(text_str(&warnings), stdout);
     if (!err) err = topology_load(arena, topology_file, &ops->vars, &topology, why);
     if (err) return err;
     if (!role_is_in(&topology, "store")) return upgrade_check_worker(&topology, arena, why);

@@ -20,6 +20,7 @@ typedef struct {
     const char *path;
     const char *review; // for an admission webhook; nullptr: the server gets a GET
     bool is_beta, may_patch;
+    bool may_be_absent; // requests pass without it
 } upgrade_server_t;
 
 // ---- one call -----------------------------------------------------------------------------------
@@ -47,7 +48,8 @@ static void call(upgrade_server_t server, text_t *findings) {
     server.https.timeout_ms = CALL_MS;
     const err_t err = https_call(&server.https, server.path, server.review, &answer, &why);
     const char *flaw = err ? why.text : find_flaw(findings->arena, &server, &answer);
-    if (err == ERR_UNAVAILABLE) flaw = "it does not answer, so it cannot be checked";
+    if (err == ERR_UNAVAILABLE)
+        flaw = server.may_be_absent ? nullptr : "it does not answer, so it cannot be checked";
     if (flaw) text_addf(findings, "%s: %s\n", server.what, flaw);
     https_answer_done(&answer);
 }
@@ -113,7 +115,7 @@ static void call_configured(const wanted_world_t *world, upgrade_server_t server
     server.path = is_empty(node_get_str(reference, "path")) ? "/" : node_get_str(reference, "path");
     if (server.https.address)
         call(server, findings);
-    else
+    else if (!server.may_be_absent)
         text_addf(findings, "%s: its Service has no endpoint, so it cannot be checked\n",
                   server.what);
 }
@@ -176,6 +178,7 @@ static void check_object(const wanted_world_t *world, const scheme_t *scheme, co
         call_configured(world, server, spec, findings);
     for (const node_t *n = webhooks ? webhooks->first : nullptr; n; n = n->next) {
         server.is_beta = wants_beta(n);
+        server.may_be_absent = streq(or_empty(node_get_str(n, "failurePolicy")), "Ignore");
         server.review = print_review(arena, find_reviewed_kind(scheme, n), server.is_beta);
         call_configured(world, server, node_get(n, "clientConfig"), findings);
     }

@@ -289,6 +289,5 @@ static bool may_begin_with_system(const oidc_mapping_t *mapping) {
 }
 
 bool oidc_issuer_may_name_system(const oidc_issuer_t *issuer) {
-    if (issuer->user_rules.len) return false;
     return may_begin_with_system(&issuer->username) || may_begin_with_system(&issuer->groups);
 }

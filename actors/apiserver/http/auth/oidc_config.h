@@ -43,8 +43,7 @@ typedef struct {
 // "FILE:LINE: ".
 err_t oidc_config_parse(arena_t *arena, const char *file, const char *text, oidc_config_t *ret,
                         why_t *why) MUST_USE;
-// Returns false if prefixes keep the issuer from giving a name that begins with "system:", or if
-// the administrator has rules for its users.
+// Returns false if prefixes keep the issuer from giving a name that begins with "system:".
 bool oidc_issuer_may_name_system(const oidc_issuer_t *issuer);
 // Returns whether a request without credentials may go on as system:anonymous.
 bool oidc_config_allows_anonymous(const oidc_config_t *config, const char *path);
