@@ -125,7 +125,7 @@ check "a master with an earlier catalog takes the new one, also after a restore"
 end_host m1; host_add new 21; images; lab_kubelet new
 CTL_HOST=new; export RESTIC_PASSWORD=sesame
 check_text "an empty machine lists the backups" '^m1-.* good' "$(t new backup --list --location "$NAS")"
-mkdir "$WORK/old"; tar -xzf "$here/tests/data/locations/769a3ab0.tar.gz" -C "$WORK/old" --strip-components 1
+mkdir "$WORK/old"; tar -xzf "$here/tests/data/released/769a3ab0/location.tar.gz" -C "$WORK/old" --strip-components 1
 RESTIC_PASSWORD=released
 list=$(t new backup --list --location "$WORK/old"); OLD=$(awk '/^m1-/ {print $1; exit}' <<< "$list")
 check_text "also those of release 0.3" '^m1-.* KiB +good' "$list"

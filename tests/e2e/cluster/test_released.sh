@@ -1,10 +1,12 @@
 #!/usr/bin/env bash
-# What earlier releases stored and understood: today's programs open their data folders and snapshots,
-# print every object as that release did, and run their manifests. tests/data/released/COMMIT has the
-# data folder of a one-member cluster, a snapshot of it, the manifest, and objects/KIND.json.
+# What earlier releases stored and understood: today's programs open their data folders, snapshots, backups and
+# repositories, have every object as that release printed it, and run their manifests (tests/data/released/README.md).
+# RELEASES selects some of them. RELEASED_CLUSTERS selects those on whose data whole clusters run, too.
 . "$(dirname "$0")/../lab.sh"
+. "$(dirname "$0")/../backups/common.sh"
 lab_m1
-released=$here/tests/data/released
+released=${RELEASED:-$here/tests/data/released}
+DATA=$WORK/m1/data
 
 # Store and API server alone: controllers and a kubelet would change the objects.
 cat > "$WORK/still.yaml" <<'YAML'
@@ -26,47 +28,90 @@ processes:
   - {endpoint: "ipc://${run}/parts/main.sock", principal: part}
 YAML
 down() { troupe m1 down --run-dir "$WORK/m1/run"; }
-new_data() { rm -rf "$WORK"/m1/data/{store,last-start.yaml,in-use} "$WORK/m1/config/data-folders"; }
-# The revisions of a restored snapshot are new ones.
-kind_is_the_same() { # FOLDER KIND [IGNORED-REGEX]
-    # The API server adds the network settings. It leaves out a time that is not set, as Kubernetes 1.34 does.
-    diff <(grep -vE "${3:-^$}|\"creationTimestamp\": null,$" "$1/objects/$2.json") <(ctl get "$2" -A --field-selector 'metadata.name!=troupe-network' -o json | grep -vE "${3:-^$}")
+own_settings() { # a restore would bring those of the recorded machine
+    lab_kubelet m1; lab_long_timeouts m1
+    echo '{backupInterval: 0s}' > "$WORK/m1/config/config.yaml"
 }
-all_kinds_are_the_same() { # FOLDER [IGNORED-REGEX]
-    local file kind
-    for file in "$1"/objects/*.json; do
-        kind=$(basename "$file" .json)
-        check "… $kind" kind_is_the_same "$1" "$kind" "${@:2}"
-    done
+new_data() {
+    check "$release: the machine is emptied" t m1 reset --yes --delete-data --delete-volumes --cgroup-root "/$LAB-m1"
+    rm -rf "${DATA:?}"/{store,pki,volumes,last-start.yaml,in-use} "$WORK/m1/config/data-folders"
+    own_settings
+}
+has_all_objects() { # [OPTION] of released_objects.py
+    local kinds; kinds=$(basename -s .json "$WORK"/objects/*.json | paste -sd ,)
+    ctl get "$kinds" -A -o json | "$here/tests/e2e/cluster/released_objects.py" "$WORK/objects" "$@"
 }
 serves() { from_lan curl -sf --max-time 1 "http://$IP:30080/" > /dev/null; } # the manifest's service web
+check_serves() { # WHAT
+    if until_true 60 serves > /dev/null; then ok "$release: $1"; else not_ok "$release: $1"; ctl get pods -A | sed 's/^/#   /'; fi
+}
+apply_manifests() {
+    local name
+    for name in manifest custom more; do
+        [ ! -e "$folder/$name.yaml" ] || until_true 30 ctl apply -f "$folder/$name.yaml" || return
+    done
+    ctl apply --dry-run=server -f "$folder/configs/examples"
+}
 
+check_files() {
+    local file
+    tar -xzf "$folder/store.tar.gz" --no-same-owner -C "$DATA"
+    check "$release: its data folder is sound" troupe m1 store check "$DATA/store"
+    check "$release: its data folder is opened" m1_up -f "$WORK/still.yaml"
+    check "$release: … with all objects" has_all_objects
+    down > /dev/null; new_data
+    for file in store.snap cluster.backup; do
+        [ -e "$folder/$file" ] || continue
+        check "$release: $file is restored" t m1 snapshot restore "$folder/$file" --node m1
+        check "$release: … and opened" m1_up -f "$WORK/still.yaml"
+        check "$release: … with all objects" has_all_objects --restored
+        down > /dev/null; new_data
+    done
+}
+
+check_cluster_on_data() {
+    tar -xzf "$folder/store.tar.gz" --no-same-owner -C "$DATA"
+    check "$release: the whole cluster starts on its data" m1_up -f @all-in-one
+    check_serves "its service answers"
+    [ "$release" != 69f21e4 ] || check_text "$release: it gets no new network feature" '^off off off routes off$' \
+        "$(ctl get configmap troupe-network -n kube-system -o 'jsonpath={.data.loadBalancer} {.data.ingress} {.data.policies} {.data.podNetwork} {.data.kubeletPort}')"
+    check "$release: its manifests are applied" apply_manifests
+    check_agreement
+    down > /dev/null; new_data
+}
+
+check_restores() {
+    if [ -e "$folder/cluster.backup" ]; then
+        check "$release: its backup brings the cluster back" t m1 restore "$folder/cluster.backup" --node-ip "$IP" --yes
+        check_serves "… whose service answers"
+        down > /dev/null; new_data
+    fi
+    [ -e "$folder/location.tar.gz" ] || return 0
+    rm -rf "${WORK:?}/location"; tar -xzf "$folder/location.tar.gz" --no-same-owner -C "$WORK"
+    echo RESTIC_PASSWORD=released > "$WORK/m1/config/backup.env"
+    check_text "$release: its repository brings the cluster back, with both volumes" '^2$' \
+        "$(RESTIC_PASSWORD=released t m1 restore --location "$WORK/location" --node-ip "$IP" --yes | tee "$WORK/restore.out" | grep -c ': restored on m1')"
+    check "$release: … and with what a pod has written" on m1 grep -rl precious "$DATA/volumes"
+    down > /dev/null; new_data
+}
+
+check_new_cluster() {
+    check "$release: a new cluster starts" m1_up -f @all-in-one
+    check "$release: … and takes its manifests" apply_manifests
+    check_serves "… whose service answers"
+    down > /dev/null; new_data
+}
+
+own_settings
 for folder in "$released"/*/; do
     folder=${folder%/} release=$(basename "$folder")
-    new_data; tar -xzf "$folder/store.tar.gz" -C "$WORK/m1/data"
-    check "$release: its data folder is sound" troupe m1 store check "$WORK/m1/data/store"
-    check "$release: its data folder is opened" m1_up -f "$WORK/still.yaml"
-    all_kinds_are_the_same "$folder"
-    down > /dev/null
-
-    new_data
-    check "$release: its snapshot is restored" troupe m1 snapshot restore "$folder/store.snap" --data "$WORK/m1/data" --node m1
-    check "$release: … and opened" m1_up -f "$WORK/still.yaml"
-    all_kinds_are_the_same "$folder" '"resourceVersion":'
-    down > /dev/null
-
-    new_data; tar -xzf "$folder/store.tar.gz" -C "$WORK/m1/data"
-    check "$release: the whole cluster starts on its data" m1_up -f @all-in-one
-    took=$(until_true 60 serves) && ok "$release: its service answers ($took ms)" || { not_ok "$release: its service answers"; ctl get pods -A | sed 's/^/#   /'; }
-    check_text "$release: it gets no new network feature" '^off off off routes off$' \
-        "$(ctl get configmap troupe-network -n kube-system -o 'jsonpath={.data.loadBalancer} {.data.ingress} {.data.policies} {.data.podNetwork} {.data.kubeletPort}')"
-    check "$release: its manifest is applied" ctl apply -f "$folder/manifest.yaml"
-    check_agreement; ends_without_cluster "each cluster is stopped"
-    down > /dev/null
-
-    new_data
-    check "$release: a new cluster starts" m1_up -f @all-in-one
-    check "$release: … and takes its manifest" ctl apply -f "$folder/manifest.yaml"
-    took=$(until_true 60 serves) && ok "$release: … whose service answers ($took ms)" || { not_ok "$release: … whose service answers"; ctl get pods -A | sed 's/^/#   /'; }
-    down > /dev/null
+    [[ $release =~ ${RELEASES:-.} ]] || continue
+    rm -rf "${WORK:?}/objects"
+    if [ -d "$folder/objects" ]; then cp -r "$folder/objects" "$WORK"; else tar -xzf "$folder/objects.tar.gz" -C "$WORK"; fi
+    check_files
+    [[ $release =~ ${RELEASED_CLUSTERS:-.} ]] || continue
+    check_cluster_on_data
+    check_restores
+    check_new_cluster
 done
+ends_without_cluster "each cluster is stopped"

@@ -1,5 +1,6 @@
 // The configuration files of earlier releases (tests/data/released) are still accepted.
 #include "actors/machine/topology/role.h"
+#include "actors/simulate/simulate.h"
 #include "support/leaks.h"
 #include <glob.h>
 
@@ -50,6 +51,27 @@ Test(released_configs, component_files)
         topology_dispatcher_t of = {.actors = &actor, .actors_len = 1};
         topology_t t = {.file = files.gl_pathv[i], .vars = vars};
         read_actors(&t, &of, &arena);
+    }
+    globfree(&files);
+    arena_done(&arena);
+    ASSERT_NO_LEAKS();
+}
+
+Test(released_configs, scenarios)
+{
+    glob_t files = released("scenarios/*.yaml");
+    arena_t arena = {0};
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        const char *path = files.gl_pathv[i];
+        scenario_t scenario = scenario_standard;
+        CLEANUP(free_charp) char *text = NULL;
+        size_t len;
+        why_t why = {0};
+        err_t err = config_load_file(path, &text, &len, &why);
+        if (!err)
+            err = config_read(&arena, path, text, len, "Scenario", scenario_config, &scenario, &why);
+        if (!err) err = scenario_check(&scenario, &why);
+        cr_expect_eq(err, ERR_OK, "%s: %s", path, why.text);
     }
     globfree(&files);
     arena_done(&arena);
