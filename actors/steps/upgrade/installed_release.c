@@ -11,7 +11,8 @@ const char *installed_release(arena_t *arena, const topology_vars_t *vars) {
     const bool is_running = !lock_holder(vars_pid_file(arena, vars), &pid, nullptr);
     const char *program = is_running ? arena_printf(arena, "/proc/%d/exe", pid) : "troupe";
     text_t answer = {.arena = arena};
-    (void)program_run((const char *const[]){program, "version", nullptr}, nullptr, &answer, nullptr);
+    (void)program_run((const char *const[]){program, "version", nullptr}, nullptr, &answer,
+                      nullptr);
     if (!has_prefix(text_str(&answer), "troupe ")) return "";
     const char *version = answer.at + strlen("troupe ");
     return arena_strndup(arena, version, strcspn(version, "\n"));

@@ -7,7 +7,7 @@
 #include "runtime/net/upgrade.h"
 
 enum {
-    WATCH_TIMEOUT_S = 1800, // for a watch that does not name one
+    WATCH_TIMEOUT_S = 1800,      // for a watch that does not name one
     WATCH_LAST_MARK_S = 2,       // before the end of a watch: where the next one can begin
     WATCH_LINGER_MS = 10 * 1000, // for a client to close its WebSocket, once it has all events
 };

@@ -69,7 +69,8 @@ Test(released_configs, scenarios)
         why_t why = {0};
         err_t err = config_load_file(path, &text, &len, &why);
         if (!err)
-            err = config_read(&arena, path, text, len, "Scenario", scenario_config, &scenario, &why);
+            err =
+                config_read(&arena, path, text, len, "Scenario", scenario_config, &scenario, &why);
         if (!err) err = scenario_check(&scenario, &why);
         cr_expect_eq(err, ERR_OK, "%s: %s", path, why.text);
     }
