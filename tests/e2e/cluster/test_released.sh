@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What earlier releases stored and understood: today's programs open their data folders, snapshots, backups and
 # repositories, have every object as that release printed it, and run their manifests (tests/data/released/README.md).
-# RELEASES selects some of them. RELEASED_CLUSTERS selects those on whose data whole clusters run, too.
+# Whole clusters run only on the data of those that match RELEASED_CLUSTERS. RELEASED names another folder of releases.
 . "$(dirname "$0")/../lab.sh"
 . "$(dirname "$0")/../backups/common.sh"
 lab_m1
@@ -90,7 +90,7 @@ check_restores() {
     rm -rf "${WORK:?}/location"; tar -xzf "$folder/location.tar.gz" --no-same-owner -C "$WORK"
     echo RESTIC_PASSWORD=released > "$WORK/m1/config/backup.env"
     check_text "$release: its repository brings the cluster back, with both volumes" '^2$' \
-        "$(RESTIC_PASSWORD=released t m1 restore --location "$WORK/location" --node-ip "$IP" --yes | tee "$WORK/restore.out" | grep -c ': restored on m1')"
+        "$(RESTIC_PASSWORD=released t m1 restore --location "$WORK/location" --node-ip "$IP" --yes | grep -c ': restored on m1')"
     check "$release: … and with what a pod has written" on m1 grep -rl precious "$DATA/volumes"
     down > /dev/null; new_data
 }
@@ -105,7 +105,6 @@ check_new_cluster() {
 own_settings
 for folder in "$released"/*/; do
     folder=${folder%/} release=$(basename "$folder")
-    [[ $release =~ ${RELEASES:-.} ]] || continue
     rm -rf "${WORK:?}/objects"
     if [ -d "$folder/objects" ]; then cp -r "$folder/objects" "$WORK"; else tar -xzf "$folder/objects.tar.gz" -C "$WORK"; fi
     check_files
