@@ -8,7 +8,7 @@
 //
 // The core also reports an entry whose term is above that of the leader's next one.
 // Both sides read only committed entries, which are equal in a sound cluster. A message that is
-// lost is not repeated, and a leader of an earlier release ignores it.
+// lost is not repeated.
 #include "actors/store/disk_actor.h"
 #include "actors/store/store_inner.h"
 #include "runtime/base/hash.h"

@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# The usual home lab: two masters that also hold the copies, and a witness. A volume of release 0.3.0 goes through the
-# upgrade, back to 0.3.0, through the upgrade again, and through reboots of all machines, without a person.
+# The usual home lab: two masters that also hold the copies, and a witness. A volume of release 0.4.0 goes through the
+# upgrade, back to 0.4.0, through the upgrade again, and through reboots of all machines, without a person.
 . "$(dirname "$0")/../e2e/lab.sh"
 . "$(dirname "$0")/vm.sh"
 . "$(dirname "$0")/replicated.sh"
 NEW=$BIN
-OLD=$("$here/tests/build_released" 769a3ab0) || { [ $? = 77 ] && skip "$0" "this copy of the source lacks release 0.3.0"; exit; }
+OLD=$("$here/tests/build_released" 64633466) || { [ $? = 77 ] && skip "$0" "this copy of the source lacks release 0.4.0"; exit; }
 
 ctl() { from_lan "$NEW/troupectl" --config "$WORK/admin.cluster" --request-timeout=30s "$@"; }
 has_voters() { [ "$(guest w1 'troupe member list' | grep -cE 'leader|follower|voter|witness')" = "$1" ]; }
@@ -16,7 +16,7 @@ check_database() { # WHAT
 }
 upgrade() { vm_needs "$1 is upgraded" guest "$1" 'dpkg -i /debs/*.deb && sync'; } # NODE
 go_back() { # NODE
-    vm_needs "$1 goes back to 0.3.0" guest "$1" 'systemctl stop troupe && cp --remove-destination /old/troupe /usr/bin && sync && systemctl start troupe'
+    vm_needs "$1 goes back to 0.4.0" guest "$1" 'systemctl stop troupe && cp --remove-destination /old/troupe /usr/bin && sync && systemctl start troupe'
 }
 witness_runs() { # BIN
     troupe v down --run-dir "$WORK/v/run" > /dev/null
@@ -29,7 +29,6 @@ check_new_connection() { # WHAT NODE OTHER-NODE
     check "$1: the nodes connect anew" guest_until "$2" "grep 'cs:Connected.*UpToDate/UpToDate C r' /proc/drbd"
     check_database "$1"
 }
-check_old_options() { check "$1: there is no verify-alg" guest "$p" 'prints_no_line verify-alg drbdsetup show'; } # WHAT
 
 mkdir -p "$WORK/vm/files/old"
 strip -o "$WORK/vm/files/old/troupe" "$OLD/troupe"
@@ -47,39 +46,31 @@ vm_needs "it votes, too" settles has_voters 3
 guest w1 'troupe user admin 2> /dev/null' > "$WORK/admin.cluster"
 vm_needs "both masters offer DRBD" settles offer_drbd
 database db replicated | ctl create -f - > /dev/null
-check_database "release 0.3.0"
+check_database "release 0.4.0"
 ctl patch pvc data-db-0 -p '{"spec": {"resources": {"requests": {"storage": "48Mi"}}}}' > /dev/null
 check "the volume grows" settles verdict '.primary.bytes == 48 * 1048576'
 
 p=$(primary) s=$(second)
 upgrade "$p"
-check "the upgraded primary waits with the comparison" settles verdict '.primary.waitsFor | test("upgrade of the other node")'
 check_new_connection "mixed versions" "$p" "$s"
-check_old_options "mixed versions"
 upgrade "$s"
 witness_runs "$NEW"
 check "the volume is compared once, and its growth is no difference" settles is_compared
 check_database "after the upgrade"
 
-# The second node's device keeps verify-alg until release 0.3.0 connects it. The primary leaves that option out when
-# the other node has written the verdict, so the two ends differ for a while.
 p=$(primary) s=$(second)
 go_back "$s"
-for attempt in 1 2; do check_new_connection "the second node has gone back ($attempt)" "$p" "$s"; done
 check_new_connection "the second node has gone back" "$s" "$p"
-check_old_options "the second node has gone back"
 go_back "$p"
 witness_runs "$OLD"
 check_new_connection "both nodes have gone back" "$p" "$s"
-check "release 0.3.0 has dropped the comparison" verdict '.comparedAt | not'
-# After a move, both records are from 0.3.0, which writes no stamp.
-check "release 0.3.0 moves the volume" guest "$p" "troupe volume move default/data-db-0 $s --yes"
-check_served_on "$s" "moved by 0.3.0"
-check_whole "moved by 0.3.0"
+check "release 0.4.0 moves the volume" guest "$p" "troupe volume move default/data-db-0 $s --yes"
+check_served_on "$s" "moved by 0.4.0"
+check_whole "moved by 0.4.0"
 upgrade "$p"
 upgrade "$s"
 witness_runs "$NEW"
-check "the volume is compared again" settles is_compared
+check "the volume still counts as compared" settles is_compared
 check_database "after the second upgrade"
 
 for order in 'w1 w2' 'w2 w1'; do

@@ -186,7 +186,7 @@ static ProtobufCMessage *pod_metrics(actor_t *me, const Usage__NodeUsage *usage,
         one->n_usage = 2;
     }
     // Since the measurement the pod may have been deleted, or replaced by one with its name.
-    bool is_same = object && (!*first->pod_uid || streq(first->pod_uid, pod_uid_on_node(object)));
+    bool is_same = object && streq(first->pod_uid, pod_uid_on_node(object));
     return is_same ? &m->base : NULL;
 }
 

@@ -1,8 +1,8 @@
 // network_map - writes the network settings that are in force when their ConfigMap is missing.
 //
-// A cluster from 0.1.0 has none, and gets one with all features off. A master of an earlier release
-// lets a client delete the ConfigMap; it then comes back with its last values. The API server does
-// not wait for this write, because a webhook or a quota may refuse it.
+// A cluster from 0.1.0 has none, and gets one with all features off. A ConfigMap that is lost all
+// the same comes back with its last values. The API server does not wait for this write, because a
+// webhook or a quota may refuse it.
 #include "actors/apiserver/startup/startup.h"
 #include "runtime/api/helpers/network_settings.h"
 

@@ -11,7 +11,7 @@
 //     disk ...          see needed_disks.h and run_count.h
 //     store ID PATH     one line for each cluster id that this store folder has had
 //
-// Earlier releases read the same lines. Unknown ones and one without its line end are ignored.
+// Unknown lines and one without its line end are ignored.
 #pragma once
 #include "actors/machine/record/needed_files.h"
 #include "actors/machine/record/run_count.h"

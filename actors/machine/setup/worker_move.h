@@ -8,7 +8,7 @@
 // Returns true if `troupe join` has set this machine up as a worker.
 bool worker_move_is_worker(arena_t *arena, const topology_vars_t *vars);
 // Returns true if this machine is such a worker, and has recorded another cluster. A restore
-// keeps the UID. It is "" if an earlier release has printed the line.
+// keeps the UID. It is "" if the line has none.
 bool worker_move_is_due(arena_t *arena, const topology_vars_t *vars, const char *cluster_uid);
 // Returns ERR_CONFLICT if one of its masters runs, other than that at HOST:PORT `master`.
 err_t worker_move_check(arena_t *arena, const topology_vars_t *vars, const char *master,

@@ -12,6 +12,6 @@ typedef struct {
     network_settings_t settings;
     bool has_seen_map;
 } network_held_t;
-// The same, but a setting keeps its last value while that is missing or unreadable. A master of an
-// earlier release lets a client delete the ConfigMap, and a later one may write unknown values.
+// The same, but a setting keeps its last value while that is missing or unreadable. A master of a
+// later release may write unknown values.
 network_settings_t network_follow_held(network_held_t *held, const informer_t *informer);

@@ -113,4 +113,11 @@ for folder in "$released"/*/; do
     check_restores
     check_new_cluster
 done
+
+# The data of an older release open, but its installed program is not replaced.
+mkdir "$WORK/old"; printf '#!/bin/sh\necho troupe 0.3.0\n' > "$WORK/old/troupe"; chmod +x "$WORK/old/troupe"
+await 60 m1_up -f "$WORK/still.yaml"; down > /dev/null; rm "$DATA/defaults-0.5"
+for flag in --check --prepare; do
+    check_text "upgrade $flag refuses to skip a release" 'through 0\.4\.0' "$(PATH=$WORK/old:$PATH t m1 upgrade $flag)"
+done
 ends_without_cluster "each cluster is stopped"
