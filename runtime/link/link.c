@@ -543,7 +543,8 @@ static const char *other_machine(const peer_t *p, const conn_t *c) {
 }
 
 // Which peer does this Hello make the connection a lane of? NULL: refused.
-static peer_t *peer_for(conn_t *c, const Actor__Hello *hello, const char **ret_why) {
+static peer_t *peer_for(conn_t *c, const Actor__Hello *hello, err_t *ret_err,
+                        const char **ret_why) {
     link_t *l = c->link;
     bool connecting = l->own[LANE_BULK];
     peer_t *p = map_get(&l->peers, hello->process);
@@ -569,6 +570,7 @@ static peer_t *peer_for(conn_t *c, const Actor__Hello *hello, const char **ret_w
     }
     const char *machine = p->boot_id == hello->boot_id ? NULL : other_machine(p, c);
     if (machine) {
+        *ret_err = LINK_TWIN_ERR;
         *ret_why = arena_printf(actor_arena(l->me),
                                 "%s is linked already, from %s: " LINK_TWIN_TEXT,
                                 p->process, machine);
@@ -657,13 +659,14 @@ static void first_hello(conn_t *c, const Actor__Hello *hello, bytes_t packed) {
     const bool is_excluded = !mistake && link_excludes(c, hello);
     if (is_excluded) introduce_to_refused(c, kind, hello->session, true);
     if (!mistake && !link_check_mark(c, hello, is_excluded)) return;
+    err_t refusal = ERR_FORBIDDEN;
     if (!mistake) {
         c->kind = kind;
-        c->peer = peer_for(c, hello, &mistake);
+        c->peer = peer_for(c, hello, &refusal, &mistake);
         if (c->peer) mistake = NULL;
     }
     if (mistake) {
-        conn_refuse(c, mistake);
+        conn_refuse_as(c, refusal, "a peer", mistake);
         return;
     }
     c->peer->lanes[kind] = c;
@@ -836,9 +839,12 @@ static void on_refusal(conn_t *c, bytes_t packed) {
         err = (err_t)((Actor__Failure *)body)->err;
     }
     log_refusal(c->link, err, "refused by the other side", reason);
-    if (c->link->own[LANE_BULK] && strstr(reason, LINK_TWIN_TEXT) &&
-        twin_note_refusal(&c->link->twin, actor_now_ms(c->link->me)))
+    const twin_policy_t *twin = c->link->args->of.twin;
+    if (c->link->own[LANE_BULK] && twin && twin->is_refusal(err, reason) &&
+        twin_note_refusal(&c->link->twin, actor_now_ms(c->link->me))) {
+        twin->report(reason);
         actor_exit_process(c->link->me, reason);
+    }
     conn_lose(c, reason);
 }
 

@@ -49,6 +49,7 @@ typedef struct {
     bool (*may_speak_as)(void *arg, const char *principal, const char *address); // never NULL
     void *may_speak_as_arg;
     struct machine_folder *machines; // NULL: none
+    const struct twin_policy *twin;  // NULL: the process never ends as a copy
 } link_process_t;
 
 typedef struct {

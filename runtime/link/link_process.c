@@ -15,6 +15,7 @@ static link_process_t link_process(const process_t *p) {
         .may_speak_as = o->may_speak_as ? o->may_speak_as : link_default_may_speak_as,
         .may_speak_as_arg = o->may_speak_as_arg,
         .machines = o->machines,
+        .twin = o->twin,
     };
 }
 

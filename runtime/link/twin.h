@@ -3,10 +3,16 @@
 // A machine that has moved is refused too, until its old connection has timed out. Only a copy is
 // refused for longer. It must end, or it would take the other's place with old data.
 #pragma once
-#include <stdint.h>
+#include "runtime/base/err.h"
 
-// In each such refusal, and in the reason with which the copy's process exits.
+#define LINK_TWIN_ERR  ERR_EXISTS // of each such refusal
 #define LINK_TWIN_TEXT "do two machines have its key?"
+
+// How a process deals with these refusals. Both functions are called on the thread of a link.
+typedef struct twin_policy {
+    bool (*is_refusal)(err_t err, const char *why);
+    void (*report)(const char *cause); // before the process exits as a copy
+} twin_policy_t;
 
 enum { TWIN_MS = 25 * 1000, TWIN_GAP_MS = 5000 }; // a dead link ends within 10 s
 

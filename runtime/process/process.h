@@ -28,6 +28,7 @@ typedef struct {
     // Where a listening socket names this folder as `allowed_keys_dir`: the machines that may
     // connect. Borrowed; NULL: none.
     struct machine_folder *machines;
+    const struct twin_policy *twin; // for its links (runtime/link/twin.h); may be NULL
     size_t trace_hops_max; // size of the trace ring; 0: 16384
     // How often this process has been started again, and why the last time: its actors show it.
     uint32_t restarts;

@@ -31,9 +31,11 @@ static void on_timer(actor_t *me, uint64_t tag) {
 static void on_still_linked(actor_t *me, const message_t *msg, const void *body) {
     moved_actor_t *self = actor_state(me);
     if (!twin_note_refusal(&self->refusals, actor_now_ms(me))) return;
-    actor_exit_process(
-        me, arena_printf(actor_arena(me), "%s is linked already, from %.100s: " LINK_TWIN_TEXT,
-                         actor_name(me), ((const Moved__StillLinked *)body)->address));
+    const char *cause =
+        arena_printf(actor_arena(me), "%s is linked already, from %.100s: " LINK_TWIN_TEXT,
+                     actor_name(me), ((const Moved__StillLinked *)body)->address);
+    self->args->report_twin(cause);
+    actor_exit_process(me, cause);
 }
 
 static err_t start(actor_t *me, const void *args, why_t *why) {

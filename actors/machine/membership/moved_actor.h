@@ -9,7 +9,8 @@
 
 typedef struct {
     char *address;
-    uint64_t incarnation; // as in moved.NewAddress
+    uint64_t incarnation;                   // as in moved.NewAddress
+    void (*report_twin)(const char *cause); // as in twin_policy_t
 } moved_args_t;
 
 extern const actor_def_t moved_actor;

@@ -1,6 +1,5 @@
 #include "actors/machine/record/twin_mark.h"
 #include "runtime/base/fs.h"
-#include "runtime/link/twin.h"
 
 static err_t refuse(const char *cause, why_t *why) {
     return why_set(
@@ -12,11 +11,10 @@ static err_t refuse(const char *cause, why_t *why) {
         cause);
 }
 
-bool twin_mark_set(const char *data, const char *last_words, why_t *why) {
-    if (!strstr(or_empty(last_words), LINK_TWIN_TEXT)) return false;
+err_t twin_mark_set(const char *data, const char *cause, why_t *why) {
     CLEANUP(free_charp) char *path = str_printf("%s/" TWIN_MARK, data);
-    (void)!fs_replace(path, last_words, strlen(last_words), 0644, NULL);
-    return refuse(last_words, why);
+    (void)!fs_replace(path, cause, strlen(cause), 0644, NULL);
+    return refuse(cause, why);
 }
 
 err_t twin_mark_check(const char *data, why_t *why) {

@@ -6,7 +6,7 @@
 
 #define TWIN_MARK "twin" // in the data folder
 
-// Writes the mark if a process has ended for that reason. Returns true then, with the next steps.
-bool twin_mark_set(const char *data, const char *last_words, why_t *why);
+// Writes the mark. Returns ERR_CONFLICT, with the next steps.
+err_t twin_mark_set(const char *data, const char *cause, why_t *why) MUST_USE;
 // ERR_CONFLICT, with the next steps: the mark is there.
 err_t twin_mark_check(const char *data, why_t *why) MUST_USE;

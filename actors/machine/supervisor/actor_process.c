@@ -9,6 +9,7 @@
 #include "actors/machine/supervisor/confinement.h"
 #include "actors/machine/supervisor/data_place.h"
 #include "actors/machine/supervisor/former_master.h"
+#include "actors/machine/supervisor/twin_report.h"
 #include "actors/machine/supervisor/unit.h"
 #include "actors/machine/topology/placement.h"
 #include "actors/machine/topology/role.h"
@@ -388,6 +389,7 @@ static err_t run(const actor_process_options_t *o, arena_t *arena, why_t *why) {
                                              .may_speak_as = may_speak_as,
                                              .may_speak_as_arg = &topology,
                                              .machines = self.folder,
+                                             .twin = &twin_report_policy,
                                              .restarts = (uint32_t)o->restarts,
                                              .last_reason = o->last_reason,
                                              .tell_parent = tell_parent,

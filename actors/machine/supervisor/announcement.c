@@ -1,4 +1,5 @@
 #include "actors/machine/supervisor/announcement.h"
+#include "actors/machine/supervisor/twin_report.h"
 #include "actors/machine/topology/topology_machines.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -48,8 +49,11 @@ static err_t begin(announcement_t *a, const topology_t *t, const topology_proces
                                        .host = t->vars.node,
                                        .may_speak_as = may_speak_as,
                                        .may_speak_as_arg = (void *)t,
+                                       .twin = &twin_report_policy,
                                        .trace_hops_max = TRACE_HOPS_MAX};
-    a->news = (moved_args_t){str_dup(address), incarnation};
+    a->news = (moved_args_t){.address = str_dup(address),
+                             .incarnation = incarnation,
+                             .report_twin = twin_report_policy.report};
     err_t err = process_new(&options, &a->process, why);
     if (!err) err = process_add_dispatcher(a->process, "moved", why);
     if (!err)

@@ -5,6 +5,7 @@
 //                          once in its life
 //     failed SENTENCE      it could not start, and will exit
 //     ending SENTENCE      it gives up by itself (an actor used up its restarts, …)
+//     twin SENTENCE        another machine has its key; it will exit (twin_report.h)
 //     alive                every actor's last call has returned; said four times per `hang_ms`
 //     hung SENTENCE        one has not: it will be silent from now on, and killed for it
 //     suspect LINE         it has crashed or hung on this object (runtime/process/crash_report.h)

@@ -7,6 +7,7 @@
 #include "actors/machine/supervisor/manifest_watch.h"
 #include "actors/machine/supervisor/notify.h"
 #include "actors/machine/supervisor/strikes.h"
+#include "actors/machine/supervisor/twin_report.h"
 #include "actors/machine/topology/placement.h"
 #include "actors/machine/topology/successor_file.h"
 #include "actors/shared/host/run_reports.h"
@@ -57,6 +58,7 @@ typedef struct {
     text_t heard;                // status bytes without a line end yet
     char *last_words;            // what it said before it ended; owned
     bool ready, hung, condemned; // condemned: the watchdog has killed it
+    bool is_twin;                // it has found that this machine is a copy
     int64_t renew_ms;            // it got SIGTERM to start again, and is killed then; 0: no
     bool serves;                 // has reached an API server, once
     unsigned deaths;             // in a row
@@ -356,6 +358,7 @@ static void hear(parent_t *p, child_t *c) {
             if (!c->suspect) c->suspect = str_dup(sentence);
         } else if (!streq(word, "alive")) {
             c->hung |= streq(word, "hung");
+            c->is_twin |= streq(word, TWIN_REPORT_WORD);
             free_charp(&c->last_words);
             c->last_words = str_dup(sentence);
             if (streq(word, "failed")) fail_start(p, c, sentence);
@@ -379,9 +382,10 @@ static void died(parent_t *p, child_t *c, const char *how) {
         log_debug("troupe", "process %s: %s", c->process->name, how);
         return;
     }
-    if (twin_mark_set(p->options->topology->vars.data, c->last_words, &p->why)) {
+    if (c->is_twin) {
+        p->failed =
+            twin_mark_set(p->options->topology->vars.data, or_empty(c->last_words), &p->why);
         log_error("troupe", "%s", p->why.text);
-        p->failed = ERR_CONFLICT;
         p->stopping = true;
         return;
     }
