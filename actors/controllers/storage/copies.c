@@ -356,7 +356,7 @@ static void delete_strays(const copies_work_t *w, const char *place) {
         if (is_on(p->pod, "") || is_on(p->pod, place)) continue;
         const Core__Node *node = find_node(w->c, p->pod->spec->nodename);
         const volume_copy_t *copy = verdict_copy_on(&w->verdict, p->pod->spec->nodename);
-        const bool hangs = copy && has_prefix(copy->problem, VERDICT_DISK_SILENT);
+        const bool hangs = copy && copy->reason == COPY_REASON_DISK_HANGS;
         const bool is_lost =
             !w->verdict.handover && (!node || !node_is_ready(node->status) || hangs);
         const bool is_stray = pod_has_started(p->pod) || time_wall_ms(meta->creationtimestamp) <=

@@ -41,7 +41,7 @@ static bool needs_other_second(const copies_view_t *view) {
     if (!view->primary_is_ready || v->primary.state != COPY_SERVING) return false;
     if (v->different_bytes) return view->second_is_gone; // it may be the sound copy
     const bool is_broken = !view->second_is_ready || v->second.state == COPY_FAILED ||
-                           *v->second.problem || streq(v->primary.problem, VERDICT_SYNC_BREAKS);
+                           *v->second.problem || v->primary.reason == COPY_REASON_SYNC_BREAKS;
     return view->second_is_gone || (is_broken && view->unwhole_ms >= COPIES_REPLACE_MS);
 }
 

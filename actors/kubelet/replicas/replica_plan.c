@@ -521,29 +521,39 @@ static copy_state_t state_of(const replica_work_t *w) {
     return was == COPY_SYNCING || !*w->record->peer ? COPY_SYNCING : COPY_STOPPED;
 }
 
-static const char *problem_of(const replica_work_t *w, replica_wish_t wish) {
+static void set_problem(volume_copy_t *own, const char *problem) {
+    own->reason = COPY_REASON_NONE;
+    own->problem = problem;
+}
+
+static void report_problem(const replica_work_t *w, replica_wish_t wish, volume_copy_t *own) {
     const replica_memory_t *m = w->view->memory;
-    if (w->view->is_stalled) return VERDICT_DISK_HANGS;
-    if (has_gone_back(w->record, w->own) && w->is_primary) return VERDICT_GONE_BACK;
-    if (m->failed_step && m->failed_step == wish.step) return m->problem;
+    if (w->view->is_stalled) return volume_copy_set_reason(own, COPY_REASON_DISK_HANGS);
+    if (has_gone_back(w->record, w->own) && w->is_primary)
+        return volume_copy_set_reason(own, COPY_REASON_GONE_BACK);
+    if (m->failed_step && m->failed_step == wish.step) return set_problem(own, m->problem);
     if (m->connects >= REFUSED_CONNECTS && wish.step == STEP(CONNECT))
-        return "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
-               "choose one with `troupe volume promote`";
-    if (keeps_breaking(w)) return VERDICT_SYNC_BREAKS;
+        return set_problem(
+            own, "DRBD refuses the connection, and `dmesg` says why. If the copies have diverged, "
+                 "choose one with `troupe volume promote`");
+    if (keeps_breaking(w)) return volume_copy_set_reason(own, COPY_REASON_SYNC_BREAKS);
     const bool is_made = w->own->state != COPY_NEW && w->own->state != COPY_CHOSEN;
     // An outdated second copy is made anew, unless that must wait.
     if ((w->is_primary || w->verdict->is_whole || wish.waits_for) && is_made &&
         (!w->record || w->facts->is_replaced))
-        return VERDICT_FILES_MISSING;
+        return volume_copy_set_reason(own, COPY_REASON_FILES_MISSING);
     // The controller would act on the problem of a copy that is stopped or outdated.
     if (w->verdict->is_whole && is_up(w) && w->facts->setup->is_buffered &&
         state_of(w) != COPY_STOPPED)
-        return "its file system for volumes has no direct I/O, so a failed write is noticed late. "
-               "Use ext4, XFS or btrfs there";
+        return set_problem(
+            own,
+            "its file system for volumes has no direct I/O, so a failed write is noticed late. "
+            "Use ext4, XFS or btrfs there");
     // A step that is tried again keeps its problem until it has worked.
-    return wish.step == STEP(CONNECT) || w->verdict->is_whole || m->connects < REFUSED_CONNECTS
-               ? ""
-               : w->own->problem;
+    if (wish.step == STEP(CONNECT) || w->verdict->is_whole || m->connects < REFUSED_CONNECTS)
+        return set_problem(own, "");
+    own->reason = w->own->reason;
+    own->problem = w->own->problem;
 }
 
 static int64_t percent_of(const replica_work_t *w) {
@@ -576,7 +586,7 @@ static void add_report(replica_work_t *w, replica_wish_t wish) {
     // The write changes the copies, so the report would be about a former one.
     if (w->next.is_doubted || own->id != w->own->id || !streq(own->node, w->own->node)) return;
     own->state = state_of(w);
-    own->problem = problem_of(w, wish);
+    report_problem(w, wish, own);
     own->can_compare = true;
     own->waits_for = wish.waits_for;
     if (*w->view->address) {
@@ -645,7 +655,7 @@ static bool can_write(const replica_work_t *w) {
 static replica_plan_t report_stall(replica_work_t *w) {
     if (!w->view->is_stalled || !can_write(w) || is_doubted(w)) return (replica_plan_t){0};
     volume_copy_t *own = w->is_primary ? &w->next.primary : &w->next.second;
-    own->problem = VERDICT_DISK_HANGS;
+    volume_copy_set_reason(own, COPY_REASON_DISK_HANGS);
     if (own->state == COPY_SERVING) own->state = COPY_STOPPED;
     return (replica_plan_t){.writes = !verdict_is_same(w->verdict, &w->next), .next = w->next};
 }

@@ -1,4 +1,5 @@
 #include "actors/shared/volumes/verdict.h"
+#include "actors/shared/previous/sentences.h"
 #include "runtime/api/kinds.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/canary.h"
@@ -9,6 +10,24 @@ static const char *const copy_states[] = {
     [COPY_NEW] = "New",         [COPY_CHOSEN] = "Chosen", [COPY_STOPPED] = "Stopped",
     [COPY_SYNCING] = "Syncing", [COPY_READY] = "Ready",   [COPY_SERVING] = "Serving",
     [COPY_FAILED] = "Failed",
+};
+static const char *const copy_reasons[] = {
+    [COPY_REASON_NONE] = "",
+    [COPY_REASON_DISK_HANGS] = "DiskHangs",
+    [COPY_REASON_FILES_MISSING] = "FilesMissing",
+    [COPY_REASON_SYNC_BREAKS] = "SyncBreaks",
+    [COPY_REASON_GONE_BACK] = "GoneBack",
+};
+static const char *const copy_problems[] = {
+    [COPY_REASON_NONE] = "",
+    [COPY_REASON_DISK_HANGS] = "its disk of the volumes does not answer; see `dmesg` there. If "
+                               "that disk is sound, switch the node off and on",
+    [COPY_REASON_FILES_MISSING] =
+        "the files of its copy are missing or replaced; check the disk of the volumes",
+    [COPY_REASON_SYNC_BREAKS] =
+        "the sync of the second copy breaks off again and again, and is repeated within 5 minutes. "
+        "Check that copy's disk, and that large packets reach its node (MTU)",
+    [COPY_REASON_GONE_BACK] = "its disk has gone back to an older image",
 };
 static const char *const handovers[] = {[HANDOVER_NONE] = "",
                                         [HANDOVER_GENTLE] = "Gentle",
@@ -23,6 +42,11 @@ volume_copy_t volume_copy_new(const char *node, int64_t id, copy_state_t state) 
                            .problem = "",
                            .leader = "",
                            .peer = ""};
+}
+
+void volume_copy_set_reason(volume_copy_t *copy, copy_reason_t reason) {
+    copy->reason = reason;
+    copy->problem = copy_problems[reason];
 }
 
 verdict_t verdict_new(const char *node, copy_state_t state, int64_t revision) {
@@ -93,12 +117,21 @@ static size_t word_at(const node_t *map, const char *key, const char *const *wor
     return at;
 }
 
+static copy_reason_t parse_reason(const node_t *map) {
+    const char *word = node_get_str(map, "reason");
+    if (!word) word = previous_copy_reason(node_get_str(map, "problem"));
+    for (size_t i = 0; word && i < LENGTH_OF(copy_reasons); i++)
+        if (streq(copy_reasons[i], word)) return (copy_reason_t)i;
+    return COPY_REASON_NONE;
+}
+
 static bool parse_copy(const node_t *map, volume_copy_t *ret) {
     const size_t state = word_at(map, "state", copy_states, LENGTH_OF(copy_states));
     *ret = (volume_copy_t){.node = or_empty(node_get_str(map, "node")),
                            .id = number_at(map, "id", 0),
                            .state = (copy_state_t)state,
                            .address = or_empty(node_get_str(map, "address")),
+                           .reason = parse_reason(map),
                            .problem = or_empty(node_get_str(map, "problem")),
                            .waits_for = node_get_str(map, "waitsFor"),
                            .is_tunnelled = is_true_at(map, "tunnelled"),
@@ -156,6 +189,7 @@ static void add_copy(text_t *out, const char *key, const volume_copy_t *c) {
     if (*c->address) json_addf(out, ",'address':'%s'", c->address);
     if (c->can_compare) json_addf(out, ",'compares':true");
     if (c->is_tunnelled) json_addf(out, ",'tunnelled':true");
+    if (c->reason) json_addf(out, ",'reason':'%s'", copy_reasons[c->reason]);
     if (*c->problem) json_addf(out, ",'problem':'%s'", c->problem);
     if (c->waits_for) json_addf(out, ",'waitsFor':'%s'", c->waits_for);
     if (c->is_heard) json_addf(out, ",'heard':true,'leader':'%s','peer':'%s'", c->leader, c->peer);
@@ -195,8 +229,8 @@ const char *verdict_patch(arena_t *arena, const verdict_t *next) {
 // ---- questions ----------------------------------------------------------------------------------
 static bool is_same_copy(const volume_copy_t *a, const volume_copy_t *b) {
     return streq(a->node, b->node) && a->id == b->id && a->state == b->state &&
-           streq(a->address, b->address) && streq(a->problem, b->problem) &&
-           streq(or_empty(a->waits_for), or_empty(b->waits_for)) &&
+           streq(a->address, b->address) && a->reason == b->reason &&
+           streq(a->problem, b->problem) && streq(or_empty(a->waits_for), or_empty(b->waits_for)) &&
            a->is_tunnelled == b->is_tunnelled && a->bytes == b->bytes && a->term == b->term &&
            a->stamp == b->stamp && a->can_compare == b->can_compare && a->is_heard == b->is_heard &&
            (!a->is_heard || (streq(a->leader, b->leader) && streq(a->peer, b->peer)));
@@ -223,7 +257,7 @@ bool verdict_has_usable_second(const verdict_t *verdict) {
 }
 
 bool verdict_has_failed_in_sync(const verdict_t *v) {
-    return v->primary.state == COPY_FAILED && !streq(v->primary.problem, VERDICT_GONE_BACK) &&
+    return v->primary.state == COPY_FAILED && v->primary.reason != COPY_REASON_GONE_BACK &&
            v->second.state == COPY_SYNCING;
 }
 

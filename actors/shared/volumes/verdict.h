@@ -15,17 +15,6 @@
 #define VERDICT_SECRET_NAMESPACE "kube-system"
 #define VERDICT_SECRET_PREFIX    "replicated-"
 #define VERDICT_SECRET_KEY       "secret"
-// The problem of a copy whose node may be unable to end its pods.
-#define VERDICT_DISK_SILENT "its disk of the volumes does not answer; see `dmesg` there" // 0.3.0
-#define VERDICT_DISK_HANGS VERDICT_DISK_SILENT ". If that disk is sound, switch the node off and on"
-// The problem of a copy that only a person can bring back.
-#define VERDICT_FILES_MISSING \
-    "the files of its copy are missing or replaced; check the disk of the volumes"
-// The primary's problem, of which the second copy's node is the likely cause.
-#define VERDICT_SYNC_BREAKS                                                                      \
-    "the sync of the second copy breaks off again and again, and is repeated within 5 minutes. " \
-    "Check that copy's disk, and that large packets reach its node (MTU)"
-#define VERDICT_GONE_BACK "its disk has gone back to an older image"
 
 enum {
     VERDICT_FIRST_PORT = 23000,
@@ -44,12 +33,22 @@ typedef enum {
     COPY_FAILED,  // its disk has lost writes
 } copy_state_t;
 
+// The problems of a copy that decisions depend on.
+typedef enum {
+    COPY_REASON_NONE,          // it has no problem, or another one
+    COPY_REASON_DISK_HANGS,    // its node may be unable to end its pods
+    COPY_REASON_FILES_MISSING, // only a person can bring the copy back
+    COPY_REASON_SYNC_BREAKS,   // of the primary; the second copy's node is the likely cause
+    COPY_REASON_GONE_BACK,     // its disk is an older image
+} copy_reason_t;
+
 // No text is NULL, except for `waits_for`.
 typedef struct {
     const char *node; // "": there is no such copy
     int64_t id;       // another one means that the node's present data do not count
     // The node reports the rest.
     copy_state_t state;
+    copy_reason_t reason; // of `problem`
     const char *address, *problem;
     const char *waits_for; // why the node does not take its next step, if no other field says it
     bool is_tunnelled;     // the address is that of its WireGuard device
@@ -91,6 +90,8 @@ typedef struct {
 } verdict_t;
 
 volume_copy_t volume_copy_new(const char *node, int64_t id, copy_state_t state);
+// Sets the reason, and its sentence as the problem.
+void volume_copy_set_reason(volume_copy_t *copy, copy_reason_t reason);
 // `revision` is the latest one of the store that the writer knows.
 verdict_t verdict_new(const char *node, copy_state_t state, int64_t revision);
 // Returns `old` with the epoch of the next write.

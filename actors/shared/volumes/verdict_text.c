@@ -31,13 +31,13 @@ static const char *explain_doubt(arena_t *arena, const verdict_scene_t *s) {
 static const char *advise_on_primary(arena_t *arena, const verdict_scene_t *s) {
     const volume_copy_t *primary = &s->verdict->primary;
     const char *how = NULL;
-    if (streq(primary->problem, VERDICT_GONE_BACK))
+    if (primary->reason == COPY_REASON_GONE_BACK)
         how = "To go on with that image, check that no copy is newer";
     else if (verdict_has_failed_in_sync(s->verdict))
         how = "To go on with that copy alone, check its disk";
     else if (primary->state == COPY_FAILED)
         how = "To go on with that copy, repair its disk";
-    else if (streq(primary->problem, VERDICT_FILES_MISSING))
+    else if (primary->reason == COPY_REASON_FILES_MISSING)
         how = "To go on with a backup, fetch it by `sudo troupe restore --volumes`";
     return how && s->primary_is_ready ? arena_printf(arena, " %s, and type: " PROMOTE " %s %s", how,
                                                      s->claim, primary->node)
@@ -48,7 +48,7 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
     const verdict_t *v = s->verdict;
     const char *node = v->primary.node;
     const bool has_failed =
-        v->primary.state == COPY_FAILED && !streq(v->primary.problem, VERDICT_GONE_BACK);
+        v->primary.state == COPY_FAILED && v->primary.reason != COPY_REASON_GONE_BACK;
     const char *cause = !s->primary_is_ready  ? "is not Ready"
                         : has_failed          ? "has a copy that has lost writes"
                         : *v->primary.problem ? arena_printf(arena, "says: %s", v->primary.problem)
@@ -69,7 +69,7 @@ static const char *explain_primary(arena_t *arena, const verdict_scene_t *s) {
                             start, v->second.node);
     // The primary may have been the last to report, or the second copy may be gone.
     const bool is_usable = verdict_has_usable_second(v) && v->percent < 0 &&
-                           !streq(v->second.problem, VERDICT_FILES_MISSING);
+                           v->second.reason != COPY_REASON_FILES_MISSING;
     const char *older = is_usable ? v->second.node : v->former;
     const char *own = advise_on_primary(arena, s);
     // A node gives its earlier copy up only while the primary serves.

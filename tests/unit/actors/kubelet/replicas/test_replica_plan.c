@@ -268,7 +268,7 @@ Test(replica_plan, a_disk_that_hangs_is_reported_while_a_step_waits_for_it)
     const replica_plan_t plan = replica_plan(&view);
     cr_assert(plan.writes && !plan.step && plan.next.is_whole);
     cr_expect_eq(plan.next.primary.state, COPY_STOPPED);
-    cr_expect_str_eq(plan.next.primary.problem, VERDICT_DISK_HANGS);
+    cr_expect_eq(plan.next.primary.reason, COPY_REASON_DISK_HANGS);
     verdict = plan.next;
     cr_expect_not(replica_plan(&view).writes);
 }
@@ -433,7 +433,7 @@ Test(replica_plan, an_image_of_a_running_primary_does_not_serve)
     verdict.handover = HANDOVER_NONE;
     const replica_plan_t plan = plan_on("a", &verdict, &facts, false);
     cr_assert(plan.writes && plan.next.is_whole && plan.next.primary.state == COPY_FAILED);
-    cr_expect_str_eq(plan.next.primary.problem, VERDICT_GONE_BACK);
+    cr_expect_eq(plan.next.primary.reason, COPY_REASON_GONE_BACK);
     record.stamp = 20;
     cr_expect_eq(plan_on("a", &verdict, &facts, false).step, REPLICA_STEP(UP));
     cr_expect_not(plan_on("a", &verdict, &facts, false).may_lack_writes);
@@ -612,7 +612,7 @@ Test(replica_plan, a_missing_second_copy_is_reported_while_it_cannot_be_made_ane
     verdict_begin_term(&verdict);
     verdict.is_primary_away = true;
     const replica_plan_t plan = plan_on("b", &verdict, &(Replicas__Facts){0}, false);
-    cr_expect(plan.writes && streq(plan.next.second.problem, VERDICT_FILES_MISSING));
+    cr_expect(plan.writes && plan.next.second.reason == COPY_REASON_FILES_MISSING);
 }
 
 Test(replica_plan, a_copy_that_replaces_an_older_image_gets_a_later_stamp)

@@ -109,7 +109,7 @@ Test(verdict, a_primary_without_files_and_without_a_current_second_copy_is_sent_
     verdict_t v = whole();
     v.is_whole = false;
     v.primary.state = COPY_STOPPED;
-    v.primary.problem = VERDICT_FILES_MISSING;
+    volume_copy_set_reason(&v.primary, COPY_REASON_FILES_MISSING);
     for (v.second.state = COPY_NEW; v.second.state <= COPY_FAILED; v.second.state++)
         cr_expect(
             strstr(problem(&v, true), "--volumes`, and type: sudo troupe volume promote ns/c a"));
@@ -231,7 +231,7 @@ Test(verdict, promote_is_not_advised_for_a_copy_that_it_would_refuse)
         verdict_t v = whole();
         v.is_whole = false;
         if (refusal == 1) v.percent = 40;
-        if (refusal == 2) v.second.problem = VERDICT_FILES_MISSING;
+        if (refusal == 2) volume_copy_set_reason(&v.second, COPY_REASON_FILES_MISSING);
         const verdict_scene_t s = {.claim = "ns/c", .verdict = &v, .second_is_ready = refusal != 3};
         cr_expect_eq(!strstr(verdict_problem(&arena, &s), "promote"), refusal > 0, "%d", refusal);
     }
