@@ -1,5 +1,6 @@
 #include "actors/chaos/run.h"
 #include "actors/chaos/verdict.h"
+#include "actors/shared/previous/sentences.h"
 #include "runtime/actor/faults.h"
 #include "runtime/actor/targets.h"
 #include "runtime/api/helpers/troupe/experiment.h"
@@ -389,9 +390,10 @@ static void resume_hit(run_t *r, const Experiments__ExperimentStrike *was, int64
     hit_t *hit = add_hit(r, number, or_empty(was->target), was->atmillis);
     hit->outcome = read_outcome(was);
     hit->is_resumed = true;
-    hit->is_open = streq(or_empty(was->message), HIT_OPEN);
+    const char *reason = or_empty(was->reason ? was->reason : previous_strike_reason(was->message));
+    hit->is_open = streq(reason, EXPERIMENT_UNANSWERED);
     if (!hit->is_open && !hit_was_made(hit)) hit->message = str_dup(or_empty(was->message));
-    if (hit_was_made(hit) && hit->outcome != HIT_MADE && !has_suffix(or_empty(was->message), CLEARED))
+    if (hit_was_made(hit) && hit->outcome != HIT_MADE && !streq(reason, EXPERIMENT_CLEARED))
         hit->early_end = str_dup(or_empty(was->message));
     if (was->has_detectedmillis) hit->detected_ms = was->detectedmillis;
     if (was->has_recoveredmillis) hit->recovered_ms = was->recoveredmillis;
@@ -528,16 +530,28 @@ static void add_invariants(const run_t *r, arena_t *arena, Experiments__Experime
     add_invariant(CROWD_INVARIANT, &r->crowded, arena, s);
 }
 
-const char *run_describe_hit(const run_t *r, const hit_t *hit, arena_t *arena) {
+static int64_t asked_ms_of(const run_t *r, const hit_t *hit) {
     const int64_t for_ms = duration_ms(fault_of(r, hit->number)->for_);
-    const int64_t asked_ms = for_ms ? for_ms : EXPERIMENT_FOR_DEFAULT_MS;
+    return for_ms ? for_ms : EXPERIMENT_FOR_DEFAULT_MS;
+}
+
+static const char *reason_of(const run_t *r, const hit_t *hit) {
+    if (!hit_was_made(hit)) return hit->message ? NULL : EXPERIMENT_UNANSWERED;
+    if (hit->early_end) return NULL;
+    if (hit->outcome == HIT_CUT_SHORT) return EXPERIMENT_CLEARED;
+    return hit->lasts && hit->for_ms < asked_ms_of(r, hit) ? EXPERIMENT_SHORTENED : NULL;
+}
+
+const char *run_describe_hit(const run_t *r, const hit_t *hit, arena_t *arena) {
+    const int64_t asked_ms = asked_ms_of(r, hit);
     if (!hit_was_made(hit)) return hit->message ? hit->message : HIT_OPEN;
     if (hit->early_end) return hit->early_end;
     if (hit->outcome == HIT_CUT_SHORT) return describe_end(arena, hit, CLEARED);
     if (hit->lasts && hit->for_ms < asked_ms)
-        return arena_printf(arena, EXPERIMENT_SHORTENED " from %g s to %g s, %s", (double)asked_ms / 1000,
+        return arena_printf(arena, "shortened from %g s to %g s, %s", (double)asked_ms / 1000,
                             (double)hit->for_ms / 1000,
-                            hit->for_ms == FAULT_FOR_MAX_MS ? "the limit for pods" : "the rest of the duration");
+                            hit->for_ms == FAULT_FOR_MAX_MS ? "the limit for pods"
+                                                            : "the rest of the duration");
     return hit->is_resumed && has_prefix(hit->target, EXPERIMENT_PODS)
                ? "the chaos actor has restarted, and no longer follows its owner"
                : NULL;
@@ -562,6 +576,7 @@ static void add_hits(const run_t *r, arena_t *arena, Experiments__ExperimentStat
         one->outcome = outcome_names[hit->outcome];
         one->has_endmillis = hit_was_made(hit);
         one->endmillis = hit->end_ms - r->began_ms;
+        one->reason = reason_of(r, hit);
         one->message = run_describe_hit(r, hit, arena);
         s->faults[s->n_faults++] = one;
     }

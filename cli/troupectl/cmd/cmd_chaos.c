@@ -1,6 +1,7 @@
 // Faults on purpose: set on actors, processes, nodes and links; listed; cleared. Each ends by
 // itself.
 #include "actors/shared/chaos/dev_switch.h"
+#include "actors/shared/previous/sentences.h"
 #include "cli/troupectl/cmd/chaos_pods.h"
 #include "cli/troupectl/ctl.h"
 #include "cli/troupectl/view/timeline.h"
@@ -406,7 +407,8 @@ static void print_report(ctl_t *ctl, const Experiments__Experiment *x) {
     if (!is_empty(s->message)) printf("  %s\n", s->message);
     for (size_t i = 0; i < s->n_faults; i++) {
         const Experiments__ExperimentStrike *f = s->faults[i];
-        if (has_prefix(or_empty(f->message), EXPERIMENT_SHORTENED) &&
+        const char *reason = f->reason ? f->reason : previous_strike_reason(f->message);
+        if (streq(or_empty(reason), EXPERIMENT_SHORTENED) &&
             (!i || f->number != s->faults[i - 1]->number))
             printf("  warning: fault %s was %s\n", f->name, f->message);
         if (streq(or_empty(f->outcome), EXPERIMENT_RESTARTED))

@@ -5,13 +5,15 @@
 #include "troupe/experiments.pb-c.h"
 
 // Begins a target "pods/NAMESPACE/PATTERN" or "pods/NAMESPACE/SELECTOR". "pod/" names actors.
-#define EXPERIMENT_PODS      "pods/"
+#define EXPERIMENT_PODS       "pods/"
 
-// Begins the message of a strike whose fault asks for more time than it can have.
-#define EXPERIMENT_SHORTENED "shortened"
+// The reasons of a strike.
+#define EXPERIMENT_UNANSWERED "Unanswered" // its order has no answer yet
+#define EXPERIMENT_CLEARED    "Cleared"    // its fault was removed before its end
+#define EXPERIMENT_SHORTENED  "Shortened"  // its fault asks for more time than it can have
 
 // The outcome of a pause that a probe has ended. It passes, with a warning.
-#define EXPERIMENT_RESTARTED "Restarted"
+#define EXPERIMENT_RESTARTED  "Restarted"
 
 enum {
     EXPERIMENT_FOR_DEFAULT_MS = 5000, // A fault without `for` lasts so long.
