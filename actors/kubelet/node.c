@@ -1,6 +1,8 @@
 #include "actors/kubelet/node.h"
 #include "actors/kubelet/node_offers.h"
 #include "actors/shared/host/host_check.h"
+#include "actors/shared/liveness/not_ready.h"
+#include "actors/shared/routing/port_list.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/resources.h"
 #include "runtime/api/kinds.h"
@@ -110,7 +112,7 @@ static void add_amounts(const kubelet_args_t *a, const node_facts_t *f, const Co
             memory = a->memory_bytes ? a->memory_bytes : f->memory_bytes;
     int64_t left = memory - a->reserved_memory_bytes > 0 ? memory - a->reserved_memory_bytes : 0;
     const char *pods = arena_printf(arena, "%lld", (long long)a->pods_max);
-    size_t len_max = 4 + (old ? old->n_capacity : 0);
+    size_t len_max = 5 + (old ? old->n_capacity : 0);
     s->capacity = ARENA_ARRAY(arena, Core__NodeStatus__CapacityEntry *, len_max);
     s->allocatable = ARENA_ARRAY(arena, Core__NodeStatus__AllocatableEntry *, len_max);
     add_amount(arena, s->capacity, &s->n_capacity, "cpu", cpu_text(arena, cpu));
@@ -212,15 +214,33 @@ static void add_findings(const node_state_t *st, const Core__NodeStatus *old, Co
     }
 }
 
+static void add_taken_ports(const node_state_t *st, const Core__NodeStatus *old,
+                            Core__NodeStatus *s, arena_t *arena) {
+    text_t ports = {.arena = arena};
+    for (size_t i = 0; st->check && i < st->check->n_findings; i++)
+        for (size_t k = 0; k < st->check->findings[i]->n_taken_ports; k++)
+            text_addf(&ports, "%s%d/TCP", ports.len ? " " : "",
+                      st->check->findings[i]->taken_ports[k]);
+    if (ports.len)
+        s->conditions[s->n_conditions++] =
+            condition(old, st, arena, TAKEN_PORTS_CONDITION, true, "InUse", ports.at);
+}
+
 // Returns NULL if the node is Ready.
 static const char *why_not_ready(const node_state_t *st, const Core__NodeStatus *old,
-                                 arena_t *arena) {
-    if (st->is_shutting_down) return "node is shutting down";
+                                 arena_t *arena, const char **ret_reason) {
+    *ret_reason = NOT_READY_OTHER;
+    if (st->is_shutting_down) {
+        *ret_reason = NOT_READY_SHUTTING_DOWN;
+        return "node is shutting down";
+    }
     for (size_t i = 0; st->check && i < st->check->n_findings; i++)
         if (st->check->findings[i]->is_error) return st->check->findings[i]->text;
-    if (!st->runtime_ready)
+    if (!st->runtime_ready) {
+        *ret_reason = NOT_READY_RUNTIME;
         return arena_printf(arena, "container runtime not ready: %s",
                             is_empty(st->message) ? "it has not answered yet" : st->message);
+    }
     if (!st->network_ready)
         return arena_printf(arena, "container runtime network not ready: %s",
                             or_empty(st->message));
@@ -229,9 +249,10 @@ static const char *why_not_ready(const node_state_t *st, const Core__NodeStatus 
 
 static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, Core__NodeStatus *s,
                            arena_t *arena) {
-    const char *why = why_not_ready(st, old, arena);
+    const char *reason;
+    const char *why = why_not_ready(st, old, arena, &reason);
     bool ready = !why;
-    const char *reason = ready ? "KubeletReady" : "KubeletNotReady";
+    if (ready) reason = "KubeletReady";
     const char *message = ready ? "kubelet is posting ready status" : why;
     if (ready && st->is_restarting) {
         reason = NODE_REASON_RESTARTING;
@@ -239,7 +260,7 @@ static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, 
     }
     s->conditions =
         ARENA_ARRAY(arena, Core__NodeCondition *,
-                    4 + (old ? old->n_conditions : 0) + (st->check ? st->check->n_findings : 0));
+                    5 + (old ? old->n_conditions : 0) + (st->check ? st->check->n_findings : 0));
     for (pressure_condition_t i = 0; i < PRESSURE_COUNT; i++) {
         bool has = st->pressure ? st->pressure->has[i] : shows(old, i);
         s->conditions[s->n_conditions++] = condition(old, st, arena, pressures[i].type, has,
@@ -248,10 +269,13 @@ static void add_conditions(const node_state_t *st, const Core__NodeStatus *old, 
     }
     s->conditions[s->n_conditions++] = condition(old, st, arena, "Ready", ready, reason, message);
     add_findings(st, old, s, arena);
+    add_taken_ports(st, old, s, arena);
     // Conditions of others (NetworkUnavailable) stay.
     for (size_t i = 0; old && i < old->n_conditions; i++) {
-        bool ours = node_condition(s, or_empty(old->conditions[i]->type)) ||
-                    (st->check && is_finding(old->conditions[i]));
+        bool ours =
+            node_condition(s, or_empty(old->conditions[i]->type)) ||
+            (st->check && (is_finding(old->conditions[i]) ||
+                           streq(or_empty(old->conditions[i]->type), TAKEN_PORTS_CONDITION)));
         if (!ours) s->conditions[s->n_conditions++] = old->conditions[i];
     }
 }

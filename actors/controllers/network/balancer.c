@@ -7,6 +7,7 @@
 #include "actors/shared/network/api_address.h"
 #include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
 #include "actors/shared/routing/ingress_follow.h"
+#include "actors/shared/routing/port_list.h"
 #include "runtime/api/message/conditions.h"
 #include "runtime/base/hash.h"
 #include "runtime/client/records.h"
@@ -51,7 +52,7 @@ static balancer_candidate_t node_of(const record_t *record) {
                                   .is_eligible = nodelife_is_ready(node) &&
                                                  !object_label(record->object, EXCLUDE_LABEL),
                                   .lacks_ingress = lack && streq(or_empty(lack->status), "True")};
-    if (found.lacks_ingress) found.taken_ports = strstr(or_empty(lack->message), GATEWAY_API_TAKEN);
+    found.taken_ports = port_list_of_finding(node, LOAD_BALANCER_NO_INGRESS);
     for (size_t i = node->status ? node->status->n_addresses : 0; i-- > 0;) { // the first counts
         ip_t ip = ip_parse(node->status->addresses[i]->address);
         if (ip.family && streq(or_empty(node->status->addresses[i]->type), "InternalIP"))

@@ -2,7 +2,9 @@
 #include "actors/controllers/network/balancer_wishes.h"
 #include "actors/controllers/network/endpoints_plan.h"
 #include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
+#include "actors/shared/routing/port_list.h"
 #include "runtime/api/kinds/core/service_ranges.h"
+#include "runtime/api/message/conditions.h"
 #include "runtime/api/shares.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/str_list.h"
@@ -27,6 +29,7 @@ typedef struct {
     const char *reason, *message; // NULL: the service gets no condition
     const char **ips;
     size_t ips_len;
+    const char *grant; // the message of LOAD_BALANCER_GRANT; NULL: it gets no such condition
 } balancer_result_t;
 
 static const char *service_label(arena_t *arena, const Core__Service *s) {
@@ -51,9 +54,9 @@ static bool lacks_haproxy(const Core__Service *s, const balancer_candidate_t *no
     if (!node->lacks_ingress || !(load_balancer_is_of_ingress(s) || load_balancer_is_of_gateway(s)))
         return false;
     for (size_t i = 0; node->taken_ports && i < s->spec->n_ports; i++) {
-        char name[sizeof " -2147483648/TCP"];
-        snprintf(name, sizeof name, " %d/TCP", s->spec->ports[i]->port);
-        if (strstr(node->taken_ports, name)) return true;
+        char name[sizeof "-2147483648/TCP"];
+        snprintf(name, sizeof name, "%d/TCP", s->spec->ports[i]->port);
+        if (port_list_has(node->taken_ports, name)) return true;
     }
     return !node->taken_ports;
 }
@@ -186,9 +189,12 @@ static balancer_result_t port_in_use(arena_t *arena, const char *conflict) {
 
 static balancer_result_t grant_ports(balancer_planner_t *p, const Core__Service *s) {
     const char *conflict = take_ports(p, s, "", !load_balancer_keeps_ports(p->arena, s));
-    return conflict ? port_in_use(p->arena, conflict)
-                    : (balancer_result_t){.reason = LOAD_BALANCER_ON_NODES,
-                                          .message = load_balancer_ports_message(p->arena, s)};
+    if (conflict) return port_in_use(p->arena, conflict);
+    const char *ports = load_balancer_port_list(p->arena, s);
+    return (balancer_result_t){.reason = LOAD_BALANCER_ON_NODES,
+                               .message = arena_printf(p->arena, "each node serves%s%s",
+                                                       *ports ? " " : "", ports),
+                               .grant = ports};
 }
 
 // A Gateway gets each port that is free, or that only other Gateways or the Ingresses have.
@@ -208,7 +214,8 @@ static balancer_result_t grant_shared_ports(balancer_planner_t *p, const Core__S
     if (!granted.len && refused.len) return port_in_use(p->arena, refused.at + strlen("; "));
     return (balancer_result_t){.reason = LOAD_BALANCER_SHARED,
                                .message = arena_printf(p->arena, "each node shares%s%s",
-                                                       text_str(&granted), text_str(&refused))};
+                                                       text_str(&granted), text_str(&refused)),
+                               .grant = granted.len ? granted.at + 1 : ""};
 }
 
 // A range has no name, so any address that Troupe chose could be on the wrong network.
@@ -425,9 +432,8 @@ static bool can_have_named(const balancer_view_t *view, const Core__Service *s) 
            (is_assignable(view, named) && has_family(s, ip_family_name(named.family)));
 }
 
-static const char *announcement(const balancer_planner_t *p, const Core__Service *s, ip_t ip) {
-    const char *node = choose_announcer(p->view, s, ip);
-    return *node ? arena_printf(p->arena, LOAD_BALANCER_ANNOUNCED_BY "%s", node)
+static const char *announcement(const balancer_planner_t *p, const char *node) {
+    return *node ? arena_printf(p->arena, "announced by node %s", node)
                  : "no node has a ready endpoint yet";
 }
 
@@ -457,7 +463,8 @@ static balancer_result_t plan_in_pool(balancer_planner_t *p, const Core__Service
                                    "the range of load balancers lacks the service's family; add a "
                                    "range with `troupe config set loadBalancer=RANGE,RANGE`"};
     // Services that share an address must choose the same node.
-    result.message = announcement(p, leader, *wish ? named : ip_parse(result.ips[0]));
+    result.grant = choose_announcer(p->view, leader, *wish ? named : ip_parse(result.ips[0]));
+    result.message = announcement(p, result.grant);
     return result;
 }
 
@@ -474,9 +481,10 @@ static balancer_result_t plan_ingress(const balancer_planner_t *p, const Core__S
         return (balancer_result_t){.reason = "AddressNotAvailable",
                                    .message = "ingressAddress belongs to a node or to the API; "
                                               "choose a free address"};
-    const char *address = ip_print(p->arena, ip);
+    const char *address = ip_print(p->arena, ip), *node = choose_announcer(p->view, s, ip);
     return (balancer_result_t){.reason = LOAD_BALANCER_ANNOUNCED,
-                               .message = announcement(p, s, ip),
+                               .message = announcement(p, node),
+                               .grant = node,
                                .ips = arena_dup(p->arena, &address, sizeof address),
                                .ips_len = 1};
 }
@@ -561,14 +569,24 @@ static void add_action(const balancer_planner_t *p, const Core__Service *s,
     Core__ServiceStatus *status =
         MSG_NEW(p->arena, Core__ServiceStatus, core__service_status__descriptor);
     status->loadbalancer = addresses_of(p->arena, result);
-    if (is_same && has_addresses(s, status->loadbalancer)) return;
+    const Meta__Condition *old_grant = CONDITION_OF(s->status, LOAD_BALANCER_GRANT);
+    const bool has_grant = old_grant && result->grant
+                               ? streq(or_empty(old_grant->message), result->grant)
+                               : !old_grant && !result->grant;
+    if (is_same && has_grant && has_addresses(s, status->loadbalancer)) return;
     size_t old_len = s->status ? s->status->n_conditions : 0;
-    status->conditions = ARENA_ARRAY(p->arena, Meta__Condition *, old_len + 1);
+    status->conditions = ARENA_ARRAY(p->arena, Meta__Condition *, old_len + 2);
     for (size_t i = 0; i < old_len; i++)
-        if (s->status->conditions[i] != old)
+        if (s->status->conditions[i] != old && s->status->conditions[i] != old_grant)
             status->conditions[status->n_conditions++] = s->status->conditions[i];
     Meta__Condition *condition = result->reason ? condition_of(p, old, result) : NULL;
     if (condition) status->conditions[status->n_conditions++] = condition;
+    if (condition && result->grant) {
+        Meta__Condition *grant = arena_dup(p->arena, condition, sizeof *condition);
+        grant->type = LOAD_BALANCER_GRANT;
+        grant->message = result->grant;
+        status->conditions[status->n_conditions++] = grant;
+    }
     plan->at[plan->len++] = (balancer_action_t){s, status, is_same ? NULL : condition};
 }
 

@@ -18,8 +18,7 @@ typedef struct {
     ip_t ipv6;          // IP_NONE: it has none
     ip_t external;      // listed in place of the node's own address of that family; IP_NONE: none
     bool lacks_ingress; // its HAProxy cannot start, or lacks port 80 or 443
-    const char
-        *taken_ports; // a text with " 80/TCP" or " 443/TCP"; NULL: HAProxy has no port at all
+    const char *taken_ports; // as in port_list.h; NULL: HAProxy has no port at all
 } balancer_candidate_t;
 
 typedef struct {

@@ -7,6 +7,7 @@
 #include "actors/controllers/nodes/nodelife_plan.h"
 #include "actors/controllers/rows.h"
 #include "actors/shared/routing/load_balancer.h"
+#include "actors/shared/routing/port_list.h"
 #include "runtime/api/custom.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/conditions.h"
@@ -71,13 +72,11 @@ static bool is_own_service(const record_t *r) {
                  load_balancer_has_gateway_label(RECORD_AS(Core__Service, r)));
 }
 
-// Returns the part of a ready node's finding that lists the ports, or "".
+// Returns the ports of a ready node's finding, or "".
 static const char *taken_ports(const record_t *r) {
     const Core__Node *node = r ? RECORD_AS(Core__Node, r) : NULL;
-    const Core__NodeCondition *found =
-        node ? CONDITION_OF(node->status, GATEWAY_API_PORT_TAKEN) : NULL;
-    if (!found || !streq(or_empty(found->status), "True") || !nodelife_is_ready(node)) return "";
-    return or_empty(strstr(or_empty(found->message), GATEWAY_API_TAKEN));
+    if (!node || !nodelife_is_ready(node)) return "";
+    return or_empty(port_list_of_finding(node, GATEWAY_API_PORT_TAKEN));
 }
 
 static bool is_read(const kind_t *kind, const record_t *r) {
@@ -192,7 +191,8 @@ static void read_taken_ports(controller_t *c, map_t *taken) {
     arena_t *arena = controller_arena(c);
     const records_t nodes = informer_all(controller_cache(c, NODES));
     for (size_t i = 0; i < nodes.len; i++)
-        for (const char *at = taken_ports(nodes.at[i]); (at = strchr(at, ' ')); at++) {
+        for (const char *at = taken_ports(nodes.at[i]); port_list_next(at);
+             at = port_list_next(at)) {
             const long port = strtol(at, NULL, 10);
             char *name = (char *)nodes.at[i]->name;
             map_put(taken, arena_printf(arena, "%ld %s", port, name), name);

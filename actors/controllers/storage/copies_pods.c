@@ -1,4 +1,5 @@
 #include "actors/controllers/storage/copies_pods.h"
+#include "actors/shared/liveness/not_ready.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/format/number.h"
@@ -35,11 +36,11 @@ int64_t copies_pod_patience_ms(const Core__Pod *pod, const Core__Taint *taint) {
     return least_s == INT32_MAX ? COPIES_NEVER : least_s > 0 ? least_s * MS_PER_S : 0;
 }
 
-// A node that is lost meanwhile gets another message.
+// A node that is lost meanwhile gets another reason.
 int64_t copies_pod_shutdown_ms(const Core__Pod *pod, const Core__Node *node) {
     const Core__NodeCondition *ready = node_condition(node->status, "Ready");
     if (!ready || !streq(or_empty(ready->status), "False") ||
-        !has_prefix(or_empty(ready->message), "node is shutting down"))
+        !not_ready_has_reason(ready, NOT_READY_SHUTTING_DOWN))
         return 0;
     bool runs = false;
     for (size_t i = 0; pod->status && i < pod->status->n_containerstatuses; i++) {

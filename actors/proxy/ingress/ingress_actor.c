@@ -252,25 +252,32 @@ static void warn(actor_t *me, ingress_t *self, const Networking__Ingress *ingres
 
 // Returns the cause for a finding, or NULL. Only ports 80 and 443 make the node lose its addresses:
 // any tenant could ask for another one.
-static const char *closed_ports(actor_t *me, const ingress_t *self, bool is_web) {
+static const char *closed_ports(actor_t *me, const ingress_t *self, bool is_web,
+                                Node__HostFinding *finding) {
     text_t ports = {.arena = actor_arena(me)};
+    finding->taken_ports =
+        ARENA_ARRAY(ports.arena, int32_t, imap_len(&self->host.closed_ports) + 1);
     uint64_t port;
     for (size_t at = 0; imap_next(&self->host.closed_ports, &at, &port, NULL);)
         if (is_web == (port == HAPROXY_HTTP_PORT || port == HAPROXY_HTTPS_PORT) &&
-            ports.len < CLOSED_PORTS_MAX_BYTES)
+            ports.len < CLOSED_PORTS_MAX_BYTES) {
             text_addf(&ports, " %d/TCP", (int)port);
+            finding->taken_ports[finding->n_taken_ports++] = (int32_t)port;
+        }
     if (!ports.len) return NULL;
-    return arena_printf(ports.arena,
-                        GATEWAY_API_TAKEN "%s; stop it, and run `sudo troupe accept ports`",
-                        ports.at);
+    return arena_printf(
+        ports.arena,
+        "another program has these ports:%s; stop it, and run `sudo troupe accept ports`",
+        ports.at);
 }
 
-// The proxy passes the finding on for the node's conditions. `cause` NULL: there is no problem.
-static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
+// The proxy passes the finding on for the node's conditions. `cause` NULL: HAProxy has not failed.
+static void tell_finding(actor_t *me, ingress_t *self, const char *cause, bool serves) {
     arena_t *arena = actor_arena(me);
     Node__HostFinding finding = {.base.descriptor = &node__host_finding__descriptor,
                                  .name = "",
                                  .text = ""};
+    if (serves) cause = closed_ports(me, self, true, &finding);
     if (cause && self->haproxy.pid && self->haproxy.failures) {
         finding.name = "IngressOutdated";
         finding.text =
@@ -278,7 +285,7 @@ static void tell_finding(actor_t *me, ingress_t *self, const char *cause) {
     } else if (cause) {
         finding.name = LOAD_BALANCER_NO_INGRESS;
         finding.text = arena_printf(arena, "this node serves no Ingress: %s", cause);
-    } else if ((cause = closed_ports(me, self, false))) {
+    } else if ((cause = closed_ports(me, self, false, &finding))) {
         finding.name = GATEWAY_API_PORT_TAKEN;
         finding.text = arena_printf(arena, "this node does not serve all Gateways: %s", cause);
     }
@@ -343,7 +350,7 @@ static void report_problem(actor_t *me, ingress_t *self) {
         actor_settle_again(me);
         return;
     }
-    if (!self->haproxy.pid || self->haproxy.failures > 1) tell_finding(me, self, text);
+    if (!self->haproxy.pid || self->haproxy.failures > 1) tell_finding(me, self, text, false);
     ingress_plan_t plan CLEANUP(ingress_plan_done) = make_plan(me, self);
     uint64_t hash = hash_words(text, strlen(text)) + plan.served.len;
     if (hash == self->reported_hash && actor_now_ms(me) - self->reported_ms < REPORT_AGAIN_MS)
@@ -376,7 +383,7 @@ static void remove_haproxy(actor_t *me, ingress_t *self) {
     listener_ports_done(&self->ports);
     imap_done(&self->host.closed_ports);
     haproxy_process_remove(self->folder);
-    tell_finding(me, self, NULL);
+    tell_finding(me, self, NULL, false);
     self->config_hash = self->reported_hash = 0;
     self->first_start_ms = 0;
     share_events_report(&self->shares, me, NULL, 0);
@@ -494,7 +501,8 @@ static bool follow_wanted(actor_t *me, ingress_t *self) {
         return false;
     }
     // Without Gateways, only a start waits for a taken port.
-    if (!has_gateways && closed_ports(me, self, true)) remove_haproxy(me, self);
+    if (!has_gateways && closed_ports(me, self, true, &(Node__HostFinding){}))
+        remove_haproxy(me, self);
     follow_backends(me, self);
     return self->gateways.state != GATEWAY_API_FOLLOW_WAITING && informer_is_synced(self->slices) &&
            informer_is_synced(self->list);
@@ -534,8 +542,7 @@ static void settle(actor_t *me) {
     }
     keep_ticking(me, self);
     if (self->haproxy.problem_reason) report_problem(me, self);
-    if (self->haproxy.pid && !self->haproxy.failures)
-        tell_finding(me, self, closed_ports(me, self, true));
+    if (self->haproxy.pid && !self->haproxy.failures) tell_finding(me, self, NULL, true);
     if (haproxy_sync_has_servers(&self->haproxy))
         tell_synced(me, self, informer_revision(self->slices));
 }

@@ -1,4 +1,6 @@
 #include "actors/shared/routing/load_balancer.h"
+#include "actors/shared/previous/sentences.h"
+#include "actors/shared/routing/port_list.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/text.h"
 
@@ -17,11 +19,14 @@ const Meta__Condition *load_balancer_condition(const Core__Service *service) {
     return find_condition(service, LOAD_BALANCER_CONDITION);
 }
 
-static const char *message_if(const Core__Service *service, const char *reason) {
+static const char *grant_if(const Core__Service *service, const char *reason) {
     const Meta__Condition *condition = load_balancer_condition(service);
-    return condition && is_balanced(service) && streq(or_empty(condition->reason), reason)
-               ? or_empty(condition->message)
-               : NULL;
+    if (!condition || !is_balanced(service) || !streq(or_empty(condition->reason), reason))
+        return NULL;
+    const char *previous = previous_grant(condition->message);
+    if (previous) return previous;
+    const Meta__Condition *grant = find_condition(service, LOAD_BALANCER_GRANT);
+    return grant ? or_empty(grant->message) : "";
 }
 
 bool load_balancer_has_gateway_label(const Core__Service *service) {
@@ -39,32 +44,24 @@ bool load_balancer_has_gateway(records_t services) {
     return false;
 }
 
-static bool lists_port(const char *message, const char *port_name) {
-    char word[32];
-    snprintf(word, sizeof word, " %s", port_name);
-    const char *found = strstr(or_empty(message), word);
-    return found && found < strchrnul(message, ';');
-}
-
 bool load_balancer_is_shared(const Core__Service *service) {
-    return message_if(service, LOAD_BALANCER_SHARED);
+    return grant_if(service, LOAD_BALANCER_SHARED);
 }
 
 bool load_balancer_shares_port(const Core__Service *service, const char *port_name) {
-    return lists_port(message_if(service, LOAD_BALANCER_SHARED), port_name);
+    return port_list_has(grant_if(service, LOAD_BALANCER_SHARED), port_name);
 }
 
 bool load_balancer_is_on_nodes(const Core__Service *service) {
-    return message_if(service, LOAD_BALANCER_ON_NODES);
+    return grant_if(service, LOAD_BALANCER_ON_NODES);
 }
 
-const char *load_balancer_ports_message(arena_t *arena, const Core__Service *service) {
+const char *load_balancer_port_list(arena_t *arena, const Core__Service *service) {
     enum { LISTED_MAX = 100 }; // a condition's message is limited
     text_t out = {.arena = arena}, rest = {.arena = arena};
-    text_add(&out, "each node serves");
     for (size_t i = 0; i < service->spec->n_ports; i++) {
         const Core__ServicePort *port = service->spec->ports[i];
-        text_addf(i < LISTED_MAX ? &out : &rest, " %s",
+        text_addf(i < LISTED_MAX ? &out : &rest, "%s%s", i ? " " : "",
                   load_balancer_port_name(arena, port->port, port->protocol));
     }
     if (rest.len) text_addf(&out, " and more (checksum %s)", csi_hash(arena, rest.at));
@@ -72,12 +69,12 @@ const char *load_balancer_ports_message(arena_t *arena, const Core__Service *ser
 }
 
 bool load_balancer_keeps_ports(arena_t *arena, const Core__Service *service) {
-    const char *message = message_if(service, LOAD_BALANCER_ON_NODES);
-    return message && streq(message, load_balancer_ports_message(arena, service));
+    const char *ports = grant_if(service, LOAD_BALANCER_ON_NODES);
+    return !is_empty(ports) && streq(ports, load_balancer_port_list(arena, service));
 }
 
 bool load_balancer_lists_port(const Core__Service *service, const char *port_name) {
-    return lists_port(message_if(service, LOAD_BALANCER_ON_NODES), port_name);
+    return port_list_has(grant_if(service, LOAD_BALANCER_ON_NODES), port_name);
 }
 
 bool load_balancer_has_web_port(const Core__Service *service) {
@@ -86,10 +83,7 @@ bool load_balancer_has_web_port(const Core__Service *service) {
 }
 
 const char *load_balancer_announcer(const Core__Service *service) {
-    const char *message = or_empty(message_if(service, LOAD_BALANCER_ANNOUNCED));
-    return has_prefix(message, LOAD_BALANCER_ANNOUNCED_BY)
-               ? message + strlen(LOAD_BALANCER_ANNOUNCED_BY)
-               : "";
+    return or_empty(grant_if(service, LOAD_BALANCER_ANNOUNCED));
 }
 
 const char *load_balancer_port_name(arena_t *arena, int32_t port, const char *protocol) {

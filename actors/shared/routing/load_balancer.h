@@ -11,10 +11,12 @@
 
 #define LOAD_BALANCER_CLASS           "troupe.io/load-balancer"
 #define LOAD_BALANCER_CONDITION       "troupe.io/LoadBalancer"
-// Reasons with status True. The message of the second is the prefix and a node's name.
+// Stands beside a condition with status True, whose message is for people. Its own message has only
+// the granted ports (port_list.h), or the name of the announcing node.
+#define LOAD_BALANCER_GRANT           "troupe.io/LoadBalancerGrant"
+// Reasons with status True.
 #define LOAD_BALANCER_ON_NODES        "NodeAddresses"
 #define LOAD_BALANCER_ANNOUNCED       "Announced"
-#define LOAD_BALANCER_ANNOUNCED_BY    "announced by node "
 // HAProxy serves these ports of the nodes, for Gateways and Ingresses together.
 #define LOAD_BALANCER_SHARED          "Shared" LOAD_BALANCER_ON_NODES
 // The Service that has the setting ingressAddress.
@@ -35,15 +37,13 @@ bool load_balancer_is_of_ingress(const Core__Service *service); // it has ingres
 bool load_balancer_has_gateway_label(const Core__Service *service);
 bool load_balancer_is_of_gateway(const Core__Service *service); // by the condition
 bool load_balancer_has_gateway(records_t services);
-// The message of a shared grant is "each node shares 80/TCP 443/TCP". The reasons for the ports
-// that it lacks follow, each after "; ".
 bool load_balancer_is_shared(const Core__Service *service);
 bool load_balancer_shares_port(const Core__Service *service, const char *port_name);
 // Returns true if each node serves the service's ports on its own address.
 bool load_balancer_is_on_nodes(const Core__Service *service);
-// The message of that condition is the record of the ports that the service holds. Its spec may
-// already ask for others, which another service can have.
-const char *load_balancer_ports_message(arena_t *arena, const Core__Service *service);
+// The grant is the record of the ports that the service holds. Its spec may already ask for others,
+// which another service can have. Returns the grant for all ports of the spec.
+const char *load_balancer_port_list(arena_t *arena, const Core__Service *service);
 bool load_balancer_keeps_ports(arena_t *arena, const Core__Service *service); // all, and no other
 bool load_balancer_lists_port(const Core__Service *service, const char *port_name);
 // Returns true if the service has got TCP port 80 or 443 of the nodes. No Ingress is served then.

@@ -1,5 +1,6 @@
 #include "actors/shared/status/node_problems.h"
 #include "actors/shared/host/host_check.h"
+#include "actors/shared/liveness/not_ready.h"
 #include "actors/shared/problems/problem_table.h"
 #include "runtime/api/helpers/pod.h"
 
@@ -57,11 +58,11 @@ static bool find_in_conditions(const cluster_status_t *s, const Core__Node *node
 }
 
 // A node that reports this by itself runs, so starting it would not help.
-static const char *step_for_not_ready(const char *message) {
-    if (has_prefix(message, "container runtime not ready"))
+static const char *step_for_not_ready(const Core__NodeCondition *ready) {
+    if (not_ready_has_reason(ready, NOT_READY_RUNTIME))
         return "Troupe restarts its own containerd if that exits or hangs. If this lasts, read "
                "containerd.log in the node's data folder.";
-    if (has_prefix(message, "node is shutting down"))
+    if (not_ready_has_reason(ready, NOT_READY_SHUTTING_DOWN))
         return "After `troupe node stop`, type there: `sudo troupe down; sudo troupe up -d`.";
     return NULL;
 }
@@ -76,7 +77,7 @@ void node_problems_find(const cluster_status_t *s, const Core__Node *node, probl
     if (reports && (find_in_conditions(s, node, out) || is_true(ready))) return;
     if (reports && !is_empty(ready->message))
         return PROBLEMS_REPORT(out, PROBLEM_NODE_NOT_READY, .name = name, .cause = ready->message,
-                               .next_step = step_for_not_ready(ready->message));
+                               .next_step = step_for_not_ready(ready));
     static const problem_id_t causes[] = {PROBLEM_MEMBER_MISSING, PROBLEM_MEMBER_SPLIT,
                                           PROBLEM_STORE_DAMAGED,  PROBLEM_FOREIGN_MASTER,
                                           PROBLEM_FOREIGN_WORKER, PROBLEM_OTHER_HISTORY};

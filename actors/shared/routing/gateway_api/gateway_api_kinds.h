@@ -22,8 +22,6 @@
 #define GATEWAY_API_CLAIMS       "claims" // hashes, each before a space
 // A finding of a node about other ports than 80 and 443. It moves no address.
 #define GATEWAY_API_PORT_TAKEN   "ListenerPortTaken"
-// In that finding, and in IngressNotServed while HAProxy runs. The ports follow: " 80/TCP 443/TCP".
-#define GATEWAY_API_TAKEN        "another program has these ports:"
 // The reason of a condition: an access policy of another controller targets the object.
 #define GATEWAY_API_PROTECTED    "UnsupportedProtection"
 // Kong names its logins in this annotation.

@@ -9,8 +9,12 @@ static Core__NodeStatus *status_after(arena_t *arena, const Core__NodeStatus *ol
                                       const host_finding_t *findings) {
     Node__HostFinding *packed[4];
     Node__HostCheckReply check = {.findings = packed};
-    for (const host_finding_t *f = findings; f && f->name; f++)
-        packed[check.n_findings++] = host_finding_pack(arena, f);
+    static int32_t ports[] = {81, 8080};
+    for (const host_finding_t *f = findings; f && f->name; f++) {
+        Node__HostFinding *finding = packed[check.n_findings++] = host_finding_pack(arena, f);
+        finding->taken_ports = ports;
+        finding->n_taken_ports = streq(f->name, "ListenerPortTaken") ? LENGTH_OF(ports) : 0;
+    }
     kubelet_args_t args = kubelet_args_filled(arena, &(kubelet_args_t){.simulated = true}, "n1");
     node_facts_t facts;
     node_facts(arena, &(kubelet_args_t){.simulated = true}, "n1", &facts);
@@ -55,8 +59,20 @@ Test(node, a_runtime_without_an_answer_is_named_as_the_cause)
         node_status(&args, "n1", &facts, &(node_state_t){0}, NULL, &arena);
     cr_expect_str_eq(node_condition(status, "Ready")->message,
                      "container runtime not ready: it has not answered yet");
+    cr_expect_str_eq(node_condition(status, "Ready")->reason, "RuntimeNotReady");
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(node, taken_ports_have_a_condition_while_their_finding_lasts)
+{
+    static const host_finding_t taken[] = {{"ListenerPortTaken", HOST_WARNING, "a", "b"}, {0}};
+    arena_t arena = {0};
+    const Core__NodeStatus *status = status_after(&arena, NULL, taken);
+    cr_expect_str_eq(node_condition(status, "TakenPorts")->message, "81/TCP 8080/TCP");
+    cr_expect_not_null(node_condition(status_after(&arena, status, NULL), "TakenPorts"));
+    cr_expect_null(node_condition(status_after(&arena, status, none), "TakenPorts"));
+    arena_done(&arena);
 }
 
 Test(node, a_solved_finding_goes_and_conditions_of_others_stay)

@@ -295,10 +295,10 @@ Test(balancer_plan, a_service_gets_an_address_for_each_family_that_the_range_has
     add("six", "spec.ipFamilies[0]=IPv6");
     add("both", "spec.ipFamilies[0]=IPv4; spec.ipFamilies[1]=IPv6");
     EXPECT_PLAN("six: (the range of load balancers lacks the service's family)\n"
-                "both: 10.0.0.50 (" LOAD_BALANCER_ANNOUNCED_BY "n1)\n");
+                "both: 10.0.0.50 (announced by node n1)\n");
     set("10.0.0.50-10.0.0.59,2001:db8::/120");
     EXPECT_PLAN("both: 10.0.0.50 2001:db8::2\n"
-                "six: 2001:db8::3 (" LOAD_BALANCER_ANNOUNCED_BY "n1)\n");
+                "six: 2001:db8::3 (announced by node n1)\n");
     // An older service that gains a family does not take the address of a younger one.
     build_into(&world.arena, world.services[0], "spec.ipFamilies[1]=IPv4");
     EXPECT_PLAN("six: 10.0.0.51 2001:db8::3\n");
@@ -502,7 +502,7 @@ Test(balancer_plan, a_taken_port_costs_only_its_gateways_the_node)
 {
     world.view.nodes_len = 2;
     world.nodes[0].lacks_ingress = true;
-    world.nodes[0].taken_ports = " 80/TCP;";
+    world.nodes[0].taken_ports = "80/TCP";
     const Core__Service *web = add("web", GATEWAY_MARK);
     const Core__Service *other = add("other", GATEWAY_MARK "spec.ports[0].port=8080");
     apply();
@@ -518,4 +518,20 @@ Test(balancer_plan, the_traffic_policy_of_a_gateway_has_no_effect)
     const Core__Service *web = add("web", GATEWAY_MARK "spec.externalTrafficPolicy=Local");
     apply();
     cr_expect_eq(web->status->loadbalancer->n_ingress, 3);
+}
+
+Test(balancer_plan, a_grant_does_not_depend_on_the_words_of_its_condition)
+{
+    Core__Service *web = add("web", ""),
+                  *gateway = add("gateway", GATEWAY_MARK "spec.ports[0].port=8080");
+    apply();
+    ((Meta__Condition *)load_balancer_condition(web))->message = "other words";
+    ((Meta__Condition *)load_balancer_condition(gateway))->message = "other words";
+    cr_expect(load_balancer_keeps_ports(&world.arena, web) && load_balancer_has_web_port(web));
+    cr_expect(load_balancer_shares_port(gateway, "8080/TCP"));
+    cr_expect_not(load_balancer_shares_port(gateway, "80/TCP"));
+    set("10.0.0.200/30");
+    apply();
+    ((Meta__Condition *)load_balancer_condition(web))->message = "other words";
+    cr_expect(has_prefix(load_balancer_announcer(web), "n"));
 }

@@ -176,7 +176,8 @@ Test(copies, the_pod_of_a_node_whose_disk_hangs_is_replaced_without_its_kubelet)
     start_database(BY_DEFAULT);
     verdict_t next = next_verdict();
     next.primary.state = COPY_STOPPED;
-    next.primary.problem = VERDICT_DISK_HANGS;
+    volume_copy_set_reason(&next.primary, COPY_REASON_DISK_HANGS);
+    next.primary.problem = "other words";
     cr_assert_str_empty(write_as("node-1", &next));
     cr_assert_eq(stored().handover, HANDOVER_URGENT);
     cr_assert_str_empty(take_over());
@@ -496,7 +497,7 @@ Test(copies, the_pod_of_a_node_that_shuts_down_gets_its_grace_period)
 {
     Core__NodeCondition ready = {.type = "Ready",
                                  .status = "False",
-                                 .message = "node is shutting down"};
+                                 .reason = "KubeletShuttingDown"};
     Core__NodeCondition *conditions = &ready;
     const Core__Node node = {.status =
                                  &(Core__NodeStatus){.n_conditions = 1, .conditions = &conditions}};
@@ -513,19 +514,19 @@ Test(copies, the_pod_of_a_node_that_shuts_down_gets_its_grace_period)
     cr_expect_eq(copies_pod_shutdown_ms(&pod, &node), 0, "the pod has ended");
 }
 
-static void report_unwhole(const char *problem, int64_t different_bytes) {
+static void report_unwhole(copy_reason_t reason, int64_t different_bytes) {
     start_database(BY_DEFAULT);
     offer("node-3");
     verdict_t next = next_verdict();
     next.is_whole = false;
-    next.primary.problem = problem;
+    volume_copy_set_reason(&next.primary, reason);
     next.different_bytes = different_bytes;
     cr_assert_str_empty(write_as("node-1", &next));
 }
 
 Test(copies, a_sync_that_keeps_breaking_moves_to_a_third_node)
 {
-    report_unwhole(VERDICT_SYNC_BREAKS, 0);
+    report_unwhole(COPY_REASON_SYNC_BREAKS, 0);
     rig_run(rig, 590000);
     cr_expect_str_eq(stored().second.node, "node-2");
     rig_run(rig, 80000);
@@ -534,7 +535,7 @@ Test(copies, a_sync_that_keeps_breaking_moves_to_a_third_node)
 
 Test(copies, a_copy_that_differs_is_not_replaced_while_its_node_is_away)
 {
-    report_unwhole("", 4096);
+    report_unwhole(COPY_REASON_NONE, 4096);
     sim_crash_process(rig->sim, "node-2");
     rig_run(rig, 700000);
     cr_expect(streq(stored().second.node, "node-2") && stored().different_bytes);
@@ -570,7 +571,7 @@ Test(copies, a_cordon_names_the_claims_with_a_copy_on_the_node)
 
 Test(copies, a_cordon_says_if_the_node_has_the_only_current_copy)
 {
-    report_unwhole("", 0);
+    report_unwhole(COPY_REASON_NONE, 0);
     cr_expect_str_eq(cordon("node-1", true),
                      "node node-1 has the ONLY current copy of these "
                      "claims, which stop while it is off: default/v-db-0\n");

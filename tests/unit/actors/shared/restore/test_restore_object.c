@@ -30,15 +30,14 @@ Test(restore_object, a_load_balancer_asks_for_its_addresses_but_its_copy_does_no
     static const char *const rows[][2] = {{"shop", "10.0.0.9,fd00::9"}, {"copy", ""}};
     CLEANUP(arena_done) arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        ProtobufCMessage *service =
-            build(&arena, service_kind.type,
-                  "metadata.namespace=shop; spec.type=LoadBalancer;"
-                  "status.loadBalancer.ingress[0].ip=10.0.0.9;"
-                  "status.loadBalancer.ingress[1].ip=fd00::9;"
-                  "status.conditions[0].type=" LOAD_BALANCER_CONDITION ";"
-                  "status.conditions[0].status=True;"
-                  "status.conditions[0].reason=" LOAD_BALANCER_ANNOUNCED ";"
-                  "status.conditions[0].message=" LOAD_BALANCER_ANNOUNCED_BY "n1");
+        ProtobufCMessage *service = build(&arena, service_kind.type,
+                                          "metadata.namespace=shop; spec.type=LoadBalancer;"
+                                          "status.loadBalancer.ingress[0].ip=10.0.0.9;"
+                                          "status.loadBalancer.ingress[1].ip=fd00::9;"
+                                          "status.conditions[0].type=" LOAD_BALANCER_CONDITION ";"
+                                          "status.conditions[0].status=True;"
+                                          "status.conditions[0].reason=" LOAD_BALANCER_ANNOUNCED ";"
+                                          "status.conditions[0].message=announced by node n1");
         restore_object_prepare(&arena,
                                &(restore_object_t){.kind = &service_kind, .message = service},
                                rows[i][0]);
