@@ -45,7 +45,7 @@ function drawSide(scene, { part, x, y, w }) {
 /** @param {Scene} scene @param {Box} box @param {Map<string, PodRow[]>} pods */
 function drawBox(scene, box, pods) {
     const { part, x, y, w, h: height } = box;
-    const { look, words } = lookOf(scene, part);
+    const { look, words, short } = lookOf(scene, part);
     const isActor = part.kind === 'actor';
     const leads = part.actor?.leads && !troubleAround(part);
     const side = part.kind === 'machine' ? sideOf(scene, part).text : '';
@@ -61,7 +61,7 @@ function drawBox(scene, box, pods) {
         shorten(title, isActor ? 12 : Math.floor((w - 16 - side.length * CHAR) / (side ? CHAR + 1 : CHAR)))),
     part.node && podDots(box, pods.get(part.name) ?? []),
     Number(part.actor?.mailbox) > 1 && pill(number(Number(part.actor?.mailbox)), x + w - 2, y, 'waits'),
-    part.kind !== 'machine' && words && pill(words.replace('back after', '↻'), x + w / 2, isActor ? y + height + 2 : y - 1, look));
+    part.kind !== 'machine' && words && pill(short ?? words, x + w / 2, isActor ? y + height + 2 : y - 1, look));
 }
 
 /** Stores are joined above their machines, and API servers below. @param {Link} link @param {Rect} a @param {Rect} b */

@@ -47,13 +47,15 @@ export const describeIncident = ({ what, since, until }, now) =>
 
 /**
  * Returns how a part is drawn: a class, and a few words.
- * @param {Scene} scene @param {Part} part @returns {{look: '' | 'bad' | 'waits' | 'back', words: string}}
+ * @param {Scene} scene @param {Part} part @returns {{look: '' | 'bad' | 'waits' | 'back', words: string, short?: string}}
  */
 export function lookOf({ tables, now }, part) {
     const incident = tables.incident.get(part.id);
     if (part.trouble) return { look: 'bad', words: part.trouble };
     if (incident && !incident.until) return { look: 'waits', words: 'recovering' };
-    if (incident && now - incident.until < SHOWN_MS && !troubleAround(part))
-        return { look: now - incident.since < RED_MS ? 'bad' : 'back', words: `back after ${duration(incident.until - incident.since)}` };
+    if (incident && now - incident.until < SHOWN_MS && !troubleAround(part)) {
+        const time = duration(incident.until - incident.since);
+        return { look: now - incident.since < RED_MS ? 'bad' : 'back', words: `back after ${time}`, short: `↻ ${time}` };
+    }
     return part.actor?.state === 'running' ? { look: 'waits', words: 'not ready' } : { look: '', words: '' };
 }

@@ -60,31 +60,29 @@ function logsCard({ model, width }) {
             'The number and the colour are the entry\'s term.'));
 }
 
-/** @param {Transition} step @param {Transition | undefined} before */
+/** `rank` orders the steps of one millisecond: a request comes before its answers. @param {Transition} step @param {Transition | undefined} before */
 function describeStep(step, before) {
-    if (step.role === 'leader') return `leads in term ${step.term}`;
-    if (step.role === 'candidate') return `asks for votes in term ${step.term}`;
-    if (step.role === 'pre-candidate') return 'asks whether it could win (pre-vote)';
-    if (step.leader) return `follows ${step.leader} in term ${step.term}`;
-    if (!before) return `starts in term ${step.term}`;
-    if (step.vote && (step.term > before.term || !before.vote)) return `votes for ${step.vote} in term ${step.term}`;
-    return before.role === 'leader' ? 'steps down' : 'has no leader';
+    if (step.role === 'leader') return { rank: 4, text: `leads in term ${step.term}` };
+    if (step.role === 'candidate') return { rank: 2, text: `asks for votes in term ${step.term}` };
+    if (step.role === 'pre-candidate') return { rank: 1, text: 'asks whether it could win (pre-vote)' };
+    if (step.leader) return { rank: 5, text: `follows ${step.leader} in term ${step.term}` };
+    if (!before) return { rank: 0, text: `starts in term ${step.term}` };
+    if (step.vote && (step.term > before.term || !before.vote)) return { rank: 3, text: `votes for ${step.vote} in term ${step.term}` };
+    return { rank: 0, text: before.role === 'leader' ? 'steps down' : 'has no leader' };
 }
 
 /** @param {Scene} scene @param {Member} member */
 function stepsOf({ tables }, member) {
     const steps = (member.row?.transitions ?? []).map((step, i, all) =>
-        ({ at: step.at, member, step, text: describeStep(step, all[i - 1]), look: step.role === 'leader' ? 'leads' : '' }));
+        ({ at: step.at, member, step, ...describeStep(step, all[i - 1]), look: step.role === 'leader' ? 'leads' : '' }));
     const incidents = [member.machine?.id ?? '', `store/${member.name}`].flatMap(id => tables.incident.get(id) ?? []);
-    return [...incidents.map(({ since, what }) => ({ at: since, member, step: undefined, text: what, look: 'bad' })), ...steps];
+    return [...incidents.map(({ since, what }) => ({ at: since, member, step: undefined, rank: 0, text: what, look: 'bad' })), ...steps];
 }
 
 /** Returns the steps of each election, the latest election first. @param {Scene} scene */
 export function findElections(scene) {
     const { members } = scene.model.quorum;
-    // Within one millisecond, a request comes before its answers.
-    const order = (/** @type {{text: string}} */ { text }) => ['asks whether', 'asks for', 'votes', 'leads', 'follows'].findIndex(verb => text.startsWith(verb));
-    const steps = members.flatMap(member => stepsOf(scene, member)).sort((a, b) => a.at - b.at || order(a) - order(b)).slice(-STEPS_MAX);
+    const steps = members.flatMap(member => stepsOf(scene, member)).sort((a, b) => a.at - b.at || a.rank - b.rank).slice(-STEPS_MAX);
     /** @type {(typeof steps)[]} */
     const elections = [];
     for (const [i, step] of steps.entries())
