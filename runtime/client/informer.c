@@ -447,11 +447,20 @@ static bool may_miss_rollback(const informer_t *inf, actor_t *me) {
            *link_cluster_uid(actor_cluster(me)).text;
 }
 
-static void lost(informer_t *inf, actor_t *me, err_t err, const char *why) {
+static bool is_too_large_revision(arena_t *arena, ProtobufCBinaryData packed) {
+    const Meta__Status *status = api_failure(arena, &(Actor__Failure){.status = packed}).status;
+    for (size_t i = 0; status && status->details && i < status->details->n_causes; i++)
+        if (streq(or_empty(status->details->causes[i]->reason), "ResourceVersionTooLarge"))
+            return true;
+    return false;
+}
+
+static void lost(informer_t *inf, actor_t *me, err_t err, const char *why,
+                 ProtobufCBinaryData status) {
     inf->stream = 0;
     // A listing that was cut has no revision to resume at; one that is too old neither.
     // A revision that the server does not reach is of a store that has gone back in time.
-    bool is_ahead = err == ERR_TIMEOUT && strstr(or_empty(why), "Too large resource version");
+    bool is_ahead = err == ERR_TIMEOUT && is_too_large_revision(actor_arena(me), status);
     if (err == ERR_EXPIRED || err == ERR_COMPACTED || is_ahead || inf->listing) inf->revision = 0;
     if (may_miss_rollback(inf, me)) inf->revision = 0;
     int64_t delay_ms = backoff_after_ms(retry_backoff, (int64_t)inf->failures + 1);
@@ -604,10 +613,10 @@ bool informer_handle(informer_t *inf, actor_t *me, const message_t *msg, const v
         if (inf->stream) on_events(inf, me, body, blob_attached(msg->body));
     } else if (type == &actor__stream_end__descriptor) {
         const Actor__StreamEnd *end = body;
-        lost(inf, me, (err_t)end->err, end->why);
+        lost(inf, me, (err_t)end->err, end->why, end->status);
     } else if (type == &actor__failure__descriptor) {
         const Actor__Failure *failure = body;
-        lost(inf, me, (err_t)failure->err, failure->why);
+        lost(inf, me, (err_t)failure->err, failure->why, failure->status);
     } else {
         return false;
     }

@@ -120,7 +120,13 @@ Node__HostFinding *kubelet_mirror_finding(actor_t *me) {
     size_t at = 0;
     for (void *value; map_next(&k->files, &at, NULL, &value);) {
         const static_file_t *file = value;
-        if (file->refusal) return new_finding(me, "StaticPodRefused", file->refusal);
+        if (!file->refusal) continue;
+        return new_finding(
+            me, "StaticPodRefused",
+            arena_printf(actor_arena(me),
+                         "the API refuses the static pod of %s, so no Service has it, and with "
+                         "network policies it does not start: %.300s. To fix it: remove this cause",
+                         file->path, file->refusal));
     }
     return NULL;
 }
@@ -141,15 +147,9 @@ static void keep_refusal(actor_t *me, const entry_t *e, const char *reason) {
     const kubelet_static_t *k = module_state(me, MODULE_STATIC);
     static_file_t *file = map_get(&k->files, e->uid);
     if (!file || (!reason && !file->refusal)) return;
-    if (reason && file->refusal &&
-        strstr(file->refusal, arena_printf(actor_arena(me), ": %.300s. ", reason)))
-        return;
+    if (reason && file->refusal && streq(file->refusal, reason)) return;
     free(file->refusal);
-    file->refusal = reason ? str_printf("the API refuses the static pod of %s, so no Service has "
-                                        "it, and with network policies it does not start: %.300s. "
-                                        "To fix it: remove this cause",
-                                        file->path, reason)
-                           : NULL;
+    file->refusal = reason ? str_dup(reason) : NULL;
     kubelet_check_again(me);
 }
 

@@ -25,13 +25,11 @@ err_t admin_vars_complete(arena_t *arena, topology_vars_t *vars, why_t *why) {
 err_t admin_connect(const topology_vars_t *vars, int64_t wait_ms, client_t **ret, why_t *why) {
     if (!getenv("TROUPE_LOG")) log_set_level(LOG_LEVEL_ERROR); // the answer, not the links' log
     CLEANUP(free_charp) char *socket = str_printf("%s/troupe.sock", vars->run);
-    client_options_t options = {.socket = socket, .timeout_ms = CONNECT_MS};
+    client_options_t options = {.socket = socket, .timeout_ms = CONNECT_MS, .is_only_local = true};
     int64_t until_ms = clock_monotonic_ms() + wait_ms;
     err_t err;
     do err = client_new(&options, ret, why);
     while (err && clock_monotonic_ms() < until_ms);
-    char *advice = err && why ? strstr(why->text, CLIENT_SERVER_ADVICE) : NULL;
-    if (advice) *advice = 0; // the commands of `troupe` lack these options
     if (!err) client_set_timeout(*ret, CALL_MS);
     return err;
 }

@@ -144,9 +144,17 @@ static pid_t find_old_process(arena_t *arena, bool is_any_pod_old) {
     return 0;
 }
 
-const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
+static const char *find_boot_link(arena_t *arena) {
     const char *link = find_file(arena, SYSTEMD_LINKS, "");
-    if (!link) link = find_file(arena, OPENRC_LINKS, "");
+    return link ? link : find_file(arena, OPENRC_LINKS, "");
+}
+
+bool former_k3s_has_only_pods(arena_t *arena) {
+    return !find_boot_link(arena) && former_k3s_activity(arena, true);
+}
+
+const char *former_k3s_activity(arena_t *arena, bool has_no_pods) {
+    const char *link = find_boot_link(arena);
     if (link) return arena_printf(arena, "k3s is enabled at boot (%s)", link);
     const pid_t pid = find_old_process(arena, has_no_pods);
     return pid ? arena_printf(arena, "old pods still run (process %d)", pid) : NULL;

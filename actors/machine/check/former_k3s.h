@@ -32,6 +32,8 @@ const char *former_k3s_own_stop_line(arena_t *arena, const char *k3s_data, const
 // Returns what of k3s is still active, or NULL. With `has_no_pods`, Troupe has no containers here,
 // so any pod counts.
 const char *former_k3s_activity(arena_t *arena, bool has_no_pods);
+// Returns true if k3s is disabled, but its pods still run.
+bool former_k3s_has_only_pods(arena_t *arena);
 // Refuses a data folder that the uninstall script of k3s would delete. `k3s_data` may be NULL.
 err_t former_k3s_check_data(const char *data, const char *k3s_data, why_t *why) MUST_USE;
 err_t former_k3s_check_start(const topology_vars_t *vars, why_t *why) MUST_USE;

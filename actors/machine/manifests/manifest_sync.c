@@ -182,11 +182,13 @@ static void read_file(manifest_sync_t *s, const char *dir, const char *file) {
     manifests_t found = {0};
     why_t why;
     const char *path = arena_printf(s->arena, "%s/%s", dir, file);
-    if (whole_file_read(path, FILE_MAX_BYTES, &text, &why) ||
-        manifests_read(s->arena, s->scheme, file, text_str(&text), text.len, true, &found, &why) ||
-        check_written(s, file, &text, &found, &why)) {
+    err_t err = whole_file_read(path, FILE_MAX_BYTES, &text, &why);
+    if (!err)
+        err = manifests_read(s->arena, s->scheme, file, text_str(&text), text.len, true, &found,
+                             &why);
+    if (err || check_written(s, file, &text, &found, &why)) {
         s->has_broken_file = true;
-        bool needs_helm = strstr(why.text, "HelmChart") &&
+        bool needs_helm = err == ERR_NOT_FOUND && strstr(text_str(&text), "HelmChart") &&
                           !scheme_by_plural(s->scheme, HELM_GROUP, "", "helmcharts");
         add_problem(s, arena_printf(s->arena, "%s%s", why.text,
                                     needs_helm ? "; see `troupe config explain helmImage`" : ""));

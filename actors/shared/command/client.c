@@ -414,22 +414,26 @@ static bool is_running(const char *run_dir) {
     return pid > 0 && (kill(pid, 0) == 0 || errno == EPERM);
 }
 
-static err_t connect_to_socket(client_t *c, const char *path, bool has_others, why_t *why) {
+#define ON_WORKER "this machine is a worker, without an API server: type the command on a master"
+
+static err_t connect_to_socket(client_t *c, const client_options_t *o, const char *path,
+                               bool has_others, why_t *why) {
     const char *slash = strrchr(path, '/');
     CLEANUP(free_charp) char *run_dir = slash ? str_dup_n(path, (size_t)(slash - path)) : str_dup(".");
     if (access(path, F_OK) != 0 && errno == ENOENT && is_running(run_dir))
         return why_set(why, ERR_UNAVAILABLE, "%s",
-                       client_why_no_socket(run_dir,
-                                            "this machine is a worker, without an API server: type "
-                                            "the command on a master" CLIENT_SERVER_ADVICE
-                                            "one with --server"));
-    if (access(path, R_OK | W_OK) != 0)
-        return why_set(why, errno == ENOENT ? ERR_UNAVAILABLE : err_from_errno(errno),
-                       errno == ENOENT
-                           ? "no cluster on this machine: %s is not there; start one with `sudo "
-                             "troupe up`" CLIENT_SERVER_ADVICE "another with --socket or --server"
-                           : "permission denied: %s. Use sudo, or join the group that owns it",
-                       path);
+                       client_why_no_socket(run_dir, o->is_only_local ? ON_WORKER
+                                                                      : ON_WORKER
+                                                         ", or name one with --server"));
+    const int denial = access(path, R_OK | W_OK) != 0 ? errno : 0;
+    if (denial == ENOENT)
+        return why_set(
+            why, ERR_UNAVAILABLE,
+            "no cluster on this machine: %s is not there; start one with `sudo troupe up`%s", path,
+            o->is_only_local ? "" : ", or name another with --socket or --server");
+    if (denial)
+        return why_set(why, err_from_errno(denial),
+                       "permission denied: %s. Use sudo, or join the group that owns it", path);
     CLEANUP(free_charp) char *endpoint = str_printf("ipc://%s", path);
     // A paused master is dropped only if another one can take its place.
     const connect_options_t to = {.peer = "", .endpoint = endpoint, .has_heartbeats = has_others};
@@ -445,7 +449,7 @@ static err_t connect_to(client_t *c, const client_options_t *o, why_t *why) {
     for (size_t i = 0; i < sockets.gl_pathc; i++) {
         why_t ignored;
         err_t err =
-            connect_to_socket(c, sockets.gl_pathv[i], sockets.gl_pathc > 1, i ? &ignored : why);
+            connect_to_socket(c, o, sockets.gl_pathv[i], sockets.gl_pathc > 1, i ? &ignored : why);
         if (i == 0) first = err;
         any |= err == ERR_OK;
     }

@@ -20,6 +20,7 @@ typedef struct {
     int64_t timeout_ms;           // of connecting and of each call
     const char *peer;             // role or address that must be there; NULL: "apiserver"
     const char *role;             // whom it speaks as; NULL: "cli"
+    bool is_only_local; // the command has no option for another server, so no error advises one
     // Types of the answers that it may get; NULL ends the list. NULL: those of an API server.
     const ProtobufCMessageDescriptor *const *replies;
 } client_options_t;
@@ -58,8 +59,6 @@ void client_close(client_stream_t **s);
 struct process *client_process(const client_t *c); // to run further actors on its links
 uint64_t client_trace_id(const client_t *c); // all calls of one client belong to one trace
 
-// Ends the error of client_new for a machine without the socket.
-#define CLIENT_SERVER_ADVICE ", or name "
 // While Troupe runs on a master, its run folder has a file of this name.
 #define CLIENT_MASTER_MARK "master"
 // Returns why a running Troupe has no socket in this folder: `of_worker`, unless it is a master.

@@ -247,7 +247,7 @@ static void await_stop(const import_args_t *a, const source_api_t *api, const im
         const char *activity = find_activity(&arena, plan);
         if (!activity) return;
         // Older versions of k3s-killall.sh end no containers of another data folder.
-        const char *cure = plan->k3s.data && has_prefix(activity, "old pods")
+        const char *cure = plan->k3s.data && plan->all.own_node && former_k3s_has_only_pods(&arena)
                                ? " If the printed line has not ended them, reboot this machine, "
                                  "and type this command again."
                                : "";
