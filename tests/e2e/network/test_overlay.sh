@@ -83,7 +83,7 @@ check "Troupe stops on that node" down w2
 check "traffic still flows" reaches w1 w2
 on w2 bridge fdb add 02:54:0a:f4:63:00 dev troupe-vxlan dst 198.51.100.1
 check "Troupe starts again" cluster w2 up -d
-eventually "it removes the entry of a node that has left" fails sh -c "ip netns exec $LAB-w2 bridge fdb show | grep 198.51.100.1"
+eventually "it removes the entry of a node that has left" prints_no_line 198.51.100.1 on w2 bridge fdb show
 check_text "and keeps the device" "^$index$" "$(index_of_device)"
 on w1 ip link delete troupe-vxlan
 eventually "a deleted device comes back" reaches w1 w2

@@ -53,7 +53,7 @@ eventually "no condition remains" lacks_condition w1 PodsUnreachable
 # ---- kills and damage --------------------------------------------------------------------------------------------
 on w1 wg set troupe-wg peer "$(wg genkey | wg pubkey)" allowed-ips 10.244.99.0/24
 check "the proxy is killed" ctl chaos kill proxy/w1
-eventually "the next one removes an unknown peer" fails sh -c "nsenter -t ${INIT_PID[w1]} -m -n wg show troupe-wg allowed-ips | grep 10.244.99"
+eventually "the next one removes an unknown peer" prints_no_line 10.244.99 on w1 wg show troupe-wg allowed-ips
 check_text "and keeps the endpoint that the NAT has chosen" "$NET\.1:" "$(on w1 wg show troupe-wg endpoints)"
 check "Troupe stops on a node" down w2
 check "traffic flows on" reaches w1 w2
@@ -83,5 +83,5 @@ sed -i /noRoutes/d "$WORK/w2/config/config.yaml"
 check "the node starts without it" cluster w2 up -d
 eventually "with auto the nodes use VXLAN" has_route w1 troupe-vxlan
 eventually "and the pods reach each other" reaches w1 w2
-for h in "${HOSTS[@]}"; do eventually "$h has nothing left of WireGuard" fails sh -c "ip netns exec $LAB-$h sh -c 'ip link; ip route; nft list ruleset' | grep -E 'troupe-wg|unreachable 10|unencrypted'"; done
+for h in "${HOSTS[@]}"; do eventually "$h has nothing left of WireGuard" prints_no_line 'troupe-wg|unreachable 10|unencrypted' on "$h" sh -ec 'ip link; ip route; nft list ruleset'; done
 check_text "the administrator's route is still there" "via $NET.1" "$(on w1 ip route show 10.244.0.0/16)"
