@@ -1,6 +1,7 @@
 #include "runtime/io/typed_file.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/utf8.h"
+#include "runtime/format/unicode.h"
 
 enum {
     FILE_MAX_BYTES = 64 << 20, // half a million tokens
@@ -10,56 +11,30 @@ enum {
     BYTE_ORDER_MARK = 0xFEFF,
     REPLACEMENT = 0xFFFD,
     DOS_END_OF_FILE = 0x1A,
-    HIGH_SURROGATE = 0xD800,
-    LOW_SURROGATE = 0xDC00,
-    SURROGATE_MASK = 0xFC00,
-    SURROGATE_BITS = 10,
-    FIRST_PAIRED = 0x10000,
 };
 
-// ---- encodings ----------------------------------------------------------------------------------
-typedef enum { TYPED_UTF8, TYPED_UTF16_LITTLE, TYPED_UTF16_BIG } typed_encoding_t;
-
-// Without a byte-order mark, the zero byte of the first character shows UTF-16.
-static typed_encoding_t encoding_of(const char *at, size_t len) {
-    if (len < 2 || len % 2) return TYPED_UTF8;
-    if (memcmp(at, "\xFF\xFE", 2) == 0 || (at[0] && !at[1])) return TYPED_UTF16_LITTLE;
-    if (memcmp(at, "\xFE\xFF", 2) == 0 || (!at[0] && at[1])) return TYPED_UTF16_BIG;
-    return TYPED_UTF8;
-}
-
-static uint32_t utf16_unit(const char *at, typed_encoding_t encoding) {
-    size_t high = encoding == TYPED_UTF16_LITTLE;
-    return (uint32_t)(uint8_t)at[high] << 8 | (uint8_t)at[1 - high];
-}
-
-static uint32_t utf16_at(const char *at, size_t len, typed_encoding_t encoding, size_t *ret_len) {
-    uint32_t first = utf16_unit(at, encoding), second = len >= 4 ? utf16_unit(at + 2, encoding) : 0;
-    bool is_high = (first & SURROGATE_MASK) == HIGH_SURROGATE;
-    bool is_pair = is_high && (second & SURROGATE_MASK) == LOW_SURROGATE;
-    *ret_len = is_pair ? 4 : 2;
-    if (is_pair)
-        return FIRST_PAIRED + ((first - HIGH_SURROGATE) << SURROGATE_BITS) + second - LOW_SURROGATE;
-    return is_high || (first & SURROGATE_MASK) == LOW_SURROGATE ? REPLACEMENT : first;
-}
-
-static uint32_t character_at(const char *at, size_t len, typed_encoding_t encoding,
-                             size_t *ret_len) {
-    if (encoding != TYPED_UTF8) return utf16_at(at, len, encoding, ret_len);
+// ---- text ---------------------------------------------------------------------------------------
+// A byte that is no UTF-8 is Latin-1. Below U+00A0 that has control characters, which YAML refuses
+// even in comments.
+static uint32_t character_at(const char *at, size_t len, size_t *ret_len) {
     uint32_t c = utf8_at(at, len, ret_len);
     if (c != REPLACEMENT || *ret_len > 1) return c;
-    // Below U+00A0 Latin-1 has control characters, which YAML refuses even in comments.
     return (uint8_t)*at >= NO_BREAK_SPACE ? (uint8_t)*at : REPLACEMENT;
 }
 
 text_t typed_text(arena_t *arena, const char *bytes, size_t len) {
     text_t out = {.arena = arena};
-    typed_encoding_t encoding = encoding_of(bytes, len);
+    char *decoded = arena_alloc(arena, 2 * len + 4);
+    size_t decoded_len;
+    if (unicode_decode(bytes, len, decoded, &decoded_len)) {
+        bytes = decoded;
+        len = decoded_len;
+    }
     bool follows_return = false;
     text_reserve(&out, len + 1);
     text_add(&out, "");
     for (size_t at = 0, step = 0; at < len; at += step) {
-        uint32_t c = character_at(bytes + at, len - at, encoding, &step);
+        uint32_t c = character_at(bytes + at, len - at, &step);
         bool is_dropped = c == BYTE_ORDER_MARK || c == ZERO_WIDTH_SPACE ||
                           (c == '\n' && follows_return) ||
                           (c == DOS_END_OF_FILE && at + step == len);

@@ -19,7 +19,8 @@ Test(typed_file, every_encoding_gives_utf8_with_line_feeds)
         ROW("\xFF\xFEx\0\r\0\n\0\x3D\xD8\x00\xDE", "x\n\xF0\x9F\x98\x80"),
         ROW("\xFE\xFF\0x\0\xF6", "xö"),
         ROW("x\0y\0", "xy"),
-        ROW("\xFF\xFE\x3D\xD8", "\xEF\xBF\xBD"),
+        ROW("\xFF\xFE\0\0x\0\0\0", "x"),
+        ROW("\xC3\xA4 # \xE4", "ä # ä"),
     };
     arena_t arena = {0};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
