@@ -1,5 +1,7 @@
 #include "actors/machine/admin/api_address_ops.h"
 #include "runtime/api/helpers/machines.h"
+#include "runtime/base/clock.h"
+#include "runtime/base/wait.h"
 #include "runtime/format/ip.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/linux/neighbours.h"
@@ -57,12 +59,15 @@ err_t api_address_set(client_t *client, arena_t *arena, api_address_t address, w
                        why);
 }
 
-const char *api_address_or_own(arena_t *arena, const topology_vars_t *vars) {
+const char *api_address_or_own(arena_t *arena, const topology_vars_t *vars, int64_t wait_ms) {
+    constexpr int64_t POLL_MS = 50;
+    const int64_t deadline_ms = clock_monotonic_ms() + wait_ms;
     api_address_t address = {""};
     client_t *client = NULL;
     if (!access(arena_printf(arena, "%s/troupe.sock", vars->run), W_OK) &&
         !admin_connect(vars, 0, &client, NULL))
-        (void)!api_address_get(client, arena, &address, NULL);
+        while (api_address_get(client, arena, &address, NULL) && wait_until(deadline_ms, POLL_MS))
+            continue;
     client_destroy(&client);
     return *address.host ? address.host : vars->node_ip;
 }

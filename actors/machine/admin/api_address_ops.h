@@ -11,5 +11,6 @@ err_t api_address_choose(arena_t *arena, const topology_vars_t *vars, const char
 err_t api_address_get(client_t *client, arena_t *arena, api_address_t *ret, why_t *why) MUST_USE;
 // The host "" removes it.
 err_t api_address_set(client_t *client, arena_t *arena, api_address_t address, why_t *why) MUST_USE;
-// Returns the address if Troupe runs here and one is set; else this node's address.
-const char *api_address_or_own(arena_t *arena, const topology_vars_t *vars);
+// Returns the address if Troupe runs here and one is set; else this node's address. An API server
+// that has just started is asked again for `wait_ms`.
+const char *api_address_or_own(arena_t *arena, const topology_vars_t *vars, int64_t wait_ms);

@@ -91,7 +91,7 @@ static err_t update_cluster_info(rotation_t *r, arena_t *arena, const char *ca, 
                            "metadata.name=cluster-info", &found, why);
     if (err || !found.len) return err;
     const char *address =
-        token_address(arena, &r->ops.vars, api_address_or_own(arena, &r->ops.vars));
+        token_address(arena, &r->ops.vars, api_address_or_own(arena, &r->ops.vars, 0));
     return token_publish_info(r->client, arena, &r->ops.vars, address, ca, why);
 }
 

@@ -165,7 +165,7 @@ static err_t init(arena_t *arena, const init_args_t *a, why_t *why) {
     if (!err) err = config_check_start("@cluster-master", &a->vars, CONFIG_CHECK_ROUTES, why);
     api_address_t api = {""};
     if (!err && a->api_address) { // it is set already if the command is repeated
-        const api_address_t present = {api_address_or_own(arena, &a->vars), true};
+        const api_address_t present = {api_address_or_own(arena, &a->vars, 0), true};
         bool is_set = present.host != a->vars.node_ip;
         err = api_address_choose(arena, &a->vars, a->api_address, false, is_set ? &present : NULL,
                                  &api, why);

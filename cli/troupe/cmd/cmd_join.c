@@ -327,8 +327,10 @@ static err_t join(arena_t *arena, const join_args_t *a, const char *typed, why_t
         (void)unlink(arena_printf(arena, "%s/" KUBELET_CLUSTER_FILE, a->vars.data));
         err = service_start(&a->vars, why);
     }
+    // A new master serves only when it has fetched the keys of Secrets from the others.
     if (!err && a->master)
-        err = own_kubeconfig_admin(arena, &a->vars, api_address_or_own(arena, &a->vars), why);
+        err = own_kubeconfig_admin(arena, &a->vars, api_address_or_own(arena, &a->vars, TIMEOUT_MS),
+                                   why);
     if (!err && a->master && !a->workload && is_new && !a->replaced)
         printf("%1$s takes no ordinary pods. If it should, type\n"
                "    troupectl taint node %1$s node-role.kubernetes.io/control-plane-\n",

@@ -63,9 +63,9 @@ err_t cmd_kubeconfig(int argc, char **argv, why_t *why) {
     if (!err) err = admin_vars_complete(&arena, &args.vars, why);
     if (!err && !args.pki) args.pki = arena_printf(&arena, "%s/pki", args.vars.data);
     if (!err && !args.server)
-        args.server =
-            arena_printf(&arena, "https://%s",
-                         token_address(&arena, &args.vars, api_address_or_own(&arena, &args.vars)));
+        args.server = arena_printf(&arena, "https://%s",
+                                   token_address(&arena, &args.vars,
+                                                 api_address_or_own(&arena, &args.vars, 0)));
     if (!err) err = issue(&args, why);
     arena_done(&arena);
     return err;
