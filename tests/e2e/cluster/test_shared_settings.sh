@@ -98,10 +98,11 @@ open(sys.argv[2], "w").close()
 while os.path.exists(sys.argv[2]): time.sleep(0.2)' "$2" "$3" &
     await 30 test -e "$3"
 }
+refuses() { has_problem 'SettingRefused m2' t m1 status; }
 take_port m2 7443 "$WORK/port-taken"
 check "a port that only m2 has in use is set" until_true 30 t m1 config set apiPort=7443 certSANs=third.example
 check "m2 takes the other key, and serves on" until_true 60 has_name m2 third.example
-check "status says so" until_true 60 has_problem 'SettingRefused m2' t m1 status
+check "status says so" until_true 60 refuses
 check "m2 also starts again" eval 'restart m2 && until_true 60 has_name m2 third.example'
 check "and can take the value back" until_true 60 t m2 config set apiPort=
 check "all serve at the former port" until_true 60 all_answer 200 third
