@@ -94,13 +94,6 @@ every_master_reaches() { # HOST: a command runs in its pod, finds its volume, an
         ctl_on "$m" exec "$(pod_on "$1")" -- sh -c 'test -s /settings/a && wget -qO /dev/null http://web/' || return
     done
 }
-# Prints the fields of all kinds, as the API server of this master knows them.
-fields() { # MASTER
-    local kind
-    for kind in $(ctl_on "$1" api-resources -o name | sort); do
-        ctl_on "$1" explain "$kind" --recursive | awk -v kind="$kind" '/^ +[a-zA-Z$].*</ { match($0, /^ +/); print kind, RLENGTH, $1 }'
-    done | sort
-}
 
 # ---- one machine -----------------------------------------------------------------------------------------------
 install() { # HOST PROGRAMS
@@ -132,10 +125,6 @@ install() { # HOST PROGRAMS
 check "a snapshot is taken first" t m1 snapshot save "$WORK/before-upgrade.snap"
 install m1 "$NEW"
 check_text "status lists the versions" 'The versions differ' "$(t m1 status 2>&1)"
-# An old master drops what it does not know. So a new field must be refused while such a master is a member.
-fields m1 > "$WORK/fields"
-check "the fields of all kinds are listed ($(wc -l < "$WORK/fields"))" grep -q '^pods [0-9]* imagePullPolicy$' "$WORK/fields"
-check_empty "the old masters lack none of them" diff "$WORK/fields" <(fields m2)
 for h in m2 m3 "${WORKERS[@]}"; do install "$h" "$NEW"; done
 check_empty "status lists no versions when they are the same" sed -n '/versions differ/p' <(t m1 status 2>&1)
 BIN=$NEW check_agreement

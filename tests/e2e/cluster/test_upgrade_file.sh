@@ -105,11 +105,11 @@ check "all machines have the first version" all_have "$FIRST"
 
 # ---- a good version -----------------------------------------------------------------------------------------------------
 await 60 t m1 upgrade --check
-install -D /dev/null "$WORK/m1/root/etc/troupe/manifests/old.yaml"
-check_text "a check names what the release notes warn of" 'old.yaml has no object' "$(t m1 upgrade --check /files/second)"
+echo 'nodeIPv6: mistyped' >> "$WORK/w1/root/etc/troupe/kubelet.yaml"
+check_text "a check shows the warnings of a machine" '^w1: .*nodeIPv6' "$(t m1 upgrade --check /files/second)"
 said=$(t m1 upgrade /files/second)
-rm -r "$WORK/m1/root/etc/troupe/manifests"
-check_text "so does the upgrade" 'old.yaml has no object' "$said"
+sed -i '$d' "$WORK/w1/root/etc/troupe/kubelet.yaml"
+check_text "so does the upgrade" '^w1: .*nodeIPv6' "$said"
 check_text "the masters go first" "^${HOSTS[*]} All\$" "$(sed -n 's/: runs .*//p; s/^All machines run.*/All/p' <<< "$said" | xargs)"
 check_text "after a backup" '^/var/lib/troupe/backups/before-.*-second.backup: .*verified$' "$said"
 check "all machines have the new version" all_have "$RELEASE-second"
