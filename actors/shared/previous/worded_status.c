@@ -81,7 +81,8 @@ static const struct {
 // Neither has a space or a bracket.
 static bool previous_match_title(arena_t *arena, const char *title,
                                  Operations__OperationStep *step) {
-    const char *name = or_empty(step->name), *starts[2] = {};
+    if (!step->name) return false;
+    const char *name = step->name, *starts[2] = {};
     for (; *title; title++) {
         if (*title == '$' || *title == '@') {
             starts[*title == '@'] = name;
