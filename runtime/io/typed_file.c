@@ -51,10 +51,11 @@ text_t typed_text(arena_t *arena, const char *bytes, size_t len) {
 err_t typed_file_read(arena_t *arena, const char *path, text_t *ret_text, why_t *why) {
     text_t bytes = TEXT_HEAP;
     err_t err = fs_read(path, FILE_MAX_BYTES, &bytes, why);
+    // A power cut can leave zero bytes at the end of a file. UTF-16 needs an even length.
+    while (bytes.len >= 2 && !bytes.at[bytes.len - 1] && !bytes.at[bytes.len - 2]) bytes.len -= 2;
     if (!err) *ret_text = typed_text(arena, text_str(&bytes), bytes.len);
     text_done(&bytes);
     if (err) return err;
-    // A power cut can leave zero bytes at the end of a file.
     while (ret_text->len && !ret_text->at[ret_text->len - 1]) ret_text->len--;
     if (strlen(text_str(ret_text)) == ret_text->len) return ERR_OK;
     return why_set(why, ERR_MALFORMED, "%s: contains a NUL byte; save it as plain text", path);

@@ -3,7 +3,7 @@
 // Component files, topologies, tokens, encryption keys and audit policies all pass through here.
 // The result is UTF-8 with "\n" at the ends of lines, and every line keeps its number:
 //
-//     UTF-16 and UTF-32                            decoded by unicode.h
+//     UTF-16, with or without a byte-order mark    decoded by unicode.h
 //     bytes that are not UTF-8                     read as Latin-1
 //     CR LF, CR                                    "\n"
 //     no-break spaces                              " "

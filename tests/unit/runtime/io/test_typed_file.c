@@ -1,6 +1,8 @@
 // Texts as editors save them, and their lines.
+#include "runtime/base/fs.h"
 #include "runtime/io/typed_file.h"
 #include "support/leaks.h"
+#include "support/scratch.h"
 
 #define ROW(bytes, want) {bytes, sizeof(bytes) - 1, want}
 
@@ -19,7 +21,8 @@ Test(typed_file, every_encoding_gives_utf8_with_line_feeds)
         ROW("\xFF\xFEx\0\r\0\n\0\x3D\xD8\x00\xDE", "x\n\xF0\x9F\x98\x80"),
         ROW("\xFE\xFF\0x\0\xF6", "xö"),
         ROW("x\0y\0", "xy"),
-        ROW("\xFF\xFE\0\0x\0\0\0", "x"),
+        ROW("\xFF\xFE", ""),
+        ROW("\xFE\xFF", ""),
         ROW("\xC3\xA4 # \xE4", "ä # ä"),
     };
     arena_t arena = {0};
@@ -29,6 +32,20 @@ Test(typed_file, every_encoding_gives_utf8_with_line_feeds)
     }
     arena_done(&arena);
     ASSERT_NO_LEAKS();
+}
+
+Test(typed_file, zero_bytes_after_utf16_are_dropped)
+{
+    static const char bytes[] = "\xFF\xFEx\0\n\0\0\0\0\0\0\0";
+    CLEANUP(arena_done) arena_t arena = {};
+    char dir[SCRATCH_PATH_BYTES];
+    text_t text;
+    scratch_make(dir);
+    const char *path = arena_printf(&arena, "%s/config.yaml", dir);
+    cr_assert_eq(fs_replace(path, bytes, sizeof bytes - 1, 0600, nullptr), ERR_OK);
+    cr_assert_eq(typed_file_read(&arena, path, &text, nullptr), ERR_OK);
+    cr_expect_str_eq(text_str(&text), "x\n");
+    scratch_remove(dir);
 }
 
 Test(typed_file, lines_are_trimmed_and_keep_their_numbers)
