@@ -71,7 +71,7 @@ Test(upgrade_plan, workers_wait_for_a_master_with_packages)
 
 Test(upgrade_plan, no_machine_may_skip_a_release_also_not_an_only_one)
 {
-    Operations__StepResult *survey = survey_of(AMD);
+    Operations__SurveyResult *survey = survey_of(AMD);
     add(survey, "m1", OLD, OLD)->release = "0.2.0";
     cr_assert_eq(choose(survey), ERR_CONFLICT);
 }
