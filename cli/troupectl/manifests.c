@@ -44,7 +44,7 @@ static bool add_text(ctl_t *ctl, const char *file, const text_t *text, wanteds_t
     why_t why;
     err_t err = read_text(ctl, &scheme_compiled, file, text, &manifests, &why);
     // A kind that is not compiled in may be a custom one.
-    if (err == ERR_NOT_FOUND && ctl_scheme(ctl) != &scheme_compiled)
+    if (manifests.lacks_kind && ctl_scheme(ctl) != &scheme_compiled)
         err = read_text(ctl, ctl_scheme(ctl), file, text, &manifests, &why);
     bool ok = !err || (refuse("%s", why.text), false);
     for (size_t i = 0; i < manifests.len; i++) {

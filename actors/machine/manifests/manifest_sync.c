@@ -188,7 +188,7 @@ static void read_file(manifest_sync_t *s, const char *dir, const char *file) {
                              &why);
     if (err || check_written(s, file, &text, &found, &why)) {
         s->has_broken_file = true;
-        bool needs_helm = err == ERR_NOT_FOUND && strstr(text_str(&text), "HelmChart") &&
+        bool needs_helm = found.lacks_kind && strstr(text_str(&text), "HelmChart") &&
                           !scheme_by_plural(s->scheme, HELM_GROUP, "", "helmcharts");
         add_problem(s, arena_printf(s->arena, "%s%s", why.text,
                                     needs_helm ? "; see `troupe config explain helmImage`" : ""));

@@ -135,7 +135,9 @@ static void add_manifest(reader_t *r, const manifest_t *m) {
 static void read_object(reader_t *r, arena_t *arena, const node_t *doc) {
     why_t why;
     manifest_t m = {.line = (int)doc->line};
-    if (kind_named(r->scheme, doc, &m.kind, &why)) {
+    const err_t err = kind_named(r->scheme, doc, &m.kind, &why);
+    if (err) {
+        r->found.lacks_kind |= err == ERR_NOT_FOUND;
         problem(r, doc->line, why.text);
         return;
     }

@@ -51,6 +51,7 @@ typedef struct {
 typedef struct {
     manifest_t *at;
     size_t len;
+    bool lacks_kind; // the scheme lacks the kind of a document
 } manifests_t;
 // A file of YAML documents (JSON is YAML here too); kind List is opened into its items. `file` is
 // for messages: "nginx.yaml:12: spec.replica: unknown field". Empty documents are passed over. The
