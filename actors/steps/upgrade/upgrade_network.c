@@ -194,17 +194,47 @@ static void check_backend(text_t *out, const wanted_world_t *world,
                   backend->service_key, policy->metadata->name, backend->port->port);
 }
 
+// ---- Ingresses ----------------------------------------------------------------------------------
+
+typedef struct {
+    arena_t *arena;
+    const wanted_world_t *world;
+} former_view_t;
+
+// 0.4.0 did not read Kong's annotation of a Service.
+static const Core__Service *find_former_service(void *arg, const char *key) {
+    const former_view_t *view = arg;
+    const Core__Service *service = wanted_world_service(view->world, key);
+    if (!service || !object_annotation(&service->base, GATEWAY_API_KONG_PLUGINS)) return service;
+    Core__Service *former = msg_dup(view->arena, &service->base);
+    object_set_annotation(view->arena, &former->base, GATEWAY_API_KONG_PLUGINS, nullptr);
+    return former;
+}
+
+static void check_annotation(text_t *out, const wanted_world_t *world,
+                             const ingress_upstream_t *backend) {
+    const Core__Service *service = wanted_world_service(world, or_empty(backend->service_key));
+    if (service && !is_empty(object_annotation(&service->base, GATEWAY_API_KONG_PLUGINS)))
+        text_addf(out,
+                  "Service %s: its Ingress answers 403; remove the "
+                  "annotation " GATEWAY_API_KONG_PLUGINS "\n",
+                  backend->service_key);
+}
+
 static void check_sites(text_t *out, const wanted_world_t *world) {
     CLEANUP(gateway_api_plan_done) gateway_api_plan_t gateways = check_gateways(out, world);
-    if (!world->settings.has_policies || !world->policies.len) return;
+    former_view_t former = {.arena = out->arena, .world = world};
     const ingress_view_t view = {.ingresses = (const void *)world->ingresses.at,
                                  .ingresses_len = world->ingresses.len,
                                  .classes = {.at = (const void *)world->classes.at,
                                              .len = world->classes.len},
-                                 .find_service = find_service,
+                                 .find_service = find_former_service,
                                  .secret_problem = accept_secret,
-                                 .arg = (void *)world};
+                                 .arg = &former};
     CLEANUP(ingress_plan_done) ingress_plan_t plan = ingress_plan(out->arena, &view);
+    for (size_t i = 0; i < plan.backends.len; i++)
+        check_annotation(out, world, &plan.backends.at[i]);
+    if (!world->settings.has_policies || !world->policies.len) return;
     gateway_api_plan_merge(&gateways, &plan);
     for (size_t i = 0; i < plan.backends.len; i++) check_backend(out, world, &plan.backends.at[i]);
 }

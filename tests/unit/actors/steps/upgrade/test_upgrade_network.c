@@ -87,6 +87,18 @@ Test(upgrade_network, a_backend_whose_policy_does_not_admit_the_ingress_is_named
     expect_changes(SITE, "");
 }
 
+Test(upgrade_network, an_ingress_to_a_service_with_plugins_of_kong_is_named)
+{
+    add_built(&world.classes, &ingressclass_kind,
+              "metadata.name=troupe; spec.controller=" INGRESS_CONTROLLER);
+    add_built(&world.ingresses, &ingress_kind,
+              "metadata.namespace=d; metadata.name=i; spec.ingressClassName=troupe;"
+              "spec.defaultBackend.service.name=web; spec.defaultBackend.service.port.number=80");
+    expect_changes(WEB, "");
+    build_into(&arena, world.services.at[1], "metadata.annotations[konghq.com/plugins]=login");
+    expect_changes(WEB, "Service d/web: its Ingress answers 403");
+}
+
 Test(upgrade_network, a_load_balancer_that_loses_its_address_is_named)
 {
     void *service = world.services.at[0];
