@@ -4,6 +4,7 @@
 #include "actors/shared/restore/deleted_copies.h"
 #include "actors/shared/restore/namespace_owner.h"
 #include "actors/shared/restore/undelete_claim.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
 #include "k8s/apiextensions_v1.pb-c.h"
 #include "runtime/api/helpers/network_settings.h"
 #include "runtime/api/message/repeated.h"
@@ -60,8 +61,12 @@ static err_t read_prepared(const operation_plan_t *p, const Operations__RestoreO
     const err_t err = restore_read_source(p, planned->source, ret, why);
     if (err) return err;
     (void)restore_batch_prepare(p->arena, restore_spec(p), ret);
-    if (planned->unbound && ret->kind == &persistentvolumeclaim_kind)
+    const Operations__RestorePart *only = restore_spec(p)->only;
+    if (planned->unbound && ret->kind == &persistentvolumeclaim_kind) {
         restore_object_unbind(p->arena, ret->message, NULL);
+        if (only && !streq(object_meta_read(ret->message)->namespace_, only->namespace_))
+            restore_copy_detach_claim(p->arena, (Core__PersistentVolumeClaim *)ret->message);
+    }
     if (planned->held)
         object_set_annotation(p->arena, ret->message, HELM_UNAPPROVED_KEY, HELM_WHOLE_OBJECT);
     return ERR_OK;
@@ -292,16 +297,31 @@ static err_t take_turn(operation_plan_t *p, size_t index) {
     return err;
 }
 
+// A route must not serve without its access policy. The routes are the last objects of the plan.
+// They stay out if an object before them is refused, and wait with one that waits for its webhook.
 static bool create_turn(operation_plan_t *p, restore_turn_t turn, step_key_t key) {
     const Operations__RestorePlan *plan = p->status->plan;
+    const size_t first = find_last_answered(p, turn);
     size_t len = 0, failed = 0;
+    bool has_refusal = false, has_waiting = false;
     for (size_t i = 0; i < plan->n_objects; i++) len += plan->objects[i]->turn == turn;
     if (!len || plan_find(p, key)) return true;
-    for (size_t i = find_last_answered(p, turn); i < plan->n_objects; i++) {
-        if (plan->objects[i]->turn != turn) continue;
-        const err_t err = take_turn(p, i);
-        if (err == RESTORE_PENDING || err == OTHER_NAMESPACE) return false;
-        plan->objects[i]->has_refused = plan->objects[i]->refused = err != ERR_OK;
+    for (size_t i = 0; i < plan->n_objects; i++) {
+        Operations__RestoreObject *o = plan->objects[i];
+        const bool is_due = i >= first && o->turn == turn;
+        const kind_t *kind = is_due && (has_refusal || has_waiting) ? planned_kind(p, o) : NULL;
+        if (kind && streq(kind->group, GATEWAY_API_GROUP)) {
+            if (!has_refusal) o->turn = RESTORE_TURN_AFTER_WEBHOOKS;
+            continue;
+        }
+        if (is_due) {
+            const err_t err = take_turn(p, i);
+            if (err == RESTORE_PENDING || err == OTHER_NAMESPACE) return false;
+            o->has_refused = o->refused = err != ERR_OK;
+        }
+        has_refusal |= o->refused != 0;
+        has_waiting |=
+            o->turn == RESTORE_TURN_AFTER_WEBHOOKS && turn != RESTORE_TURN_AFTER_WEBHOOKS;
     }
     for (size_t i = 0; i < plan->n_objects; i++) failed += plan->objects[i]->refused != 0;
     if (!failed) return plan_add_done(p, key);

@@ -103,7 +103,7 @@ static err_t plan_replacement(const part_survey_t *p, restore_item_t *r,
                    "first, or restore beside it with --as NAME");
 }
 
-// The backup has no data of this volume. A copy of its claim must not take it from the original.
+// The backup has no data of this volume, so the claim waits for it, unless another one has it.
 static err_t plan_foreign_volume(const part_survey_t *p, restore_item_t *r, why_t *why) {
     const char *name = ((Core__PersistentVolumeClaim *)r->object.message)->spec->volumename;
     void *live;
@@ -153,10 +153,14 @@ static err_t plan_claim(const part_survey_t *p, restore_item_t *r, why_t *why) {
     if (!err && r->has_data)
         err = r->present ? plan_replacement(p, r, r->present, why)
                          : choose_node(p, r, claim->metadata->name, why);
-    if (!err && !r->has_data && !r->present && volume && !volume_local_folder(volume))
+    const bool lacks_data = !r->has_data && !r->present, is_copy = !streq(p->ns, p->new_ns);
+    if (!err && lacks_data && !is_copy && volume && !volume_local_folder(volume))
         return plan_foreign_volume(p, r, why);
     r->is_unbound = true;
-    if (!r->has_data && !r->present) r->note = "is created EMPTY: the backup has no data of it";
+    if (lacks_data)
+        r->note = is_copy ? "is created EMPTY, in the class " RESTORE_COPY_CLASS
+                            ": the backup has no data of it"
+                          : "is created EMPTY: the backup has no data of it";
     return err;
 }
 

@@ -26,6 +26,33 @@ static bool may_have_fixed_address(const Meta__ObjectMeta *pod) {
     return false;
 }
 
+// Any other source, such as a hostPath or an NFS share, has the data of the original.
+static bool is_of_namespace(const Core__VolumeSource *source) {
+    return !source || source->emptydir || source->persistentvolumeclaim || source->ephemeral ||
+           source->configmap || source->secret || source->projected || source->downwardapi ||
+           source->image || source->gitrepo;
+}
+
+static bool may_write(Core__Container *const *containers, size_t len, const char *volume) {
+    for (size_t i = 0; i < len; i++)
+        for (size_t k = 0; k < containers[i]->n_volumemounts; k++) {
+            const Core__VolumeMount *mount = containers[i]->volumemounts[k];
+            if (!mount->readonly && streq(or_empty(mount->name), volume)) return true;
+        }
+    return false;
+}
+
+static bool may_write_outside(const Core__PodSpec *pods) {
+    for (size_t i = 0; pods && i < pods->n_volumes; i++) {
+        const char *name = or_empty(pods->volumes[i]->name);
+        if (!is_of_namespace(pods->volumes[i]->volumesource) &&
+            (may_write(pods->containers, pods->n_containers, name) ||
+             may_write(pods->initcontainers, pods->n_initcontainers, name)))
+            return true;
+    }
+    return false;
+}
+
 // The controller of a custom object may do anything: serve a host, install into the original's
 // namespace, or write to the original's bucket.
 static const char *find_refusal(const restore_object_t *o, Core__PodTemplateSpec pods) {
@@ -40,6 +67,7 @@ static const char *find_refusal(const restore_object_t *o, Core__PodTemplateSpec
         has_prefix(object_meta_read(o->message)->name, "sh.helm.release."))
         return "Helm would change the objects of the original";
     if (pods.spec && pods.spec->hostnetwork) return "its pods would take the ports of the original";
+    if (may_write_outside(pods.spec)) return "its pods could write to the files of the original";
     if (may_have_fixed_address(pods.metadata))
         return "its pods could take the address of the original";
     return nullptr;
@@ -58,38 +86,10 @@ static bool free_host_ports(Core__Container *const *containers, size_t len) {
     return has_freed;
 }
 
-// Any other source, such as a hostPath or an NFS share, has the data of the original.
-static bool is_of_namespace(const Core__VolumeSource *source) {
-    return !source || source->emptydir || source->persistentvolumeclaim || source->ephemeral ||
-           source->configmap || source->secret || source->projected || source->downwardapi ||
-           source->image || source->gitrepo;
-}
-
-static bool mount_read_only(Core__Container *const *containers, size_t len, const char *volume) {
-    bool has_changed = false;
-    for (size_t i = 0; i < len; i++)
-        for (size_t k = 0; k < containers[i]->n_volumemounts; k++) {
-            Core__VolumeMount *mount = containers[i]->volumemounts[k];
-            if (mount->readonly || !streq(or_empty(mount->name), volume)) continue;
-            mount->has_readonly = mount->readonly = true;
-            has_changed = true;
-        }
-    return has_changed;
-}
-
 static void close_pods(const Core__PodSpec *pods, text_t *changes) {
     bool has_freed = free_host_ports(pods->containers, pods->n_containers);
     has_freed |= free_host_ports(pods->initcontainers, pods->n_initcontainers);
     if (has_freed) note_change(changes, "without its hostPort");
-    for (size_t i = 0; i < pods->n_volumes; i++) {
-        const char *name = or_empty(pods->volumes[i]->name);
-        if (is_of_namespace(pods->volumes[i]->volumesource)) continue;
-        bool has_changed = mount_read_only(pods->containers, pods->n_containers, name);
-        has_changed |= mount_read_only(pods->initcontainers, pods->n_initcontainers, name);
-        if (has_changed)
-            note_change(changes,
-                        arena_printf(changes->arena, "with its volume %s read-only", name));
-    }
 }
 
 // Annotations ask for addresses, names in DNS and tunnels, and each add-on has its own.
@@ -145,4 +145,17 @@ restore_copy_t restore_copy_make(arena_t *arena, const restore_object_t *o) {
     if (o->kind == &service_kind) close_service((Core__Service *)o->message, &changes);
     if (pods.spec) close_pods(pods.spec, &changes);
     return (restore_copy_t){.changes = changes.len ? changes.at : nullptr};
+}
+
+void restore_copy_detach_claim(arena_t *arena, Core__PersistentVolumeClaim *claim) {
+    static const char *const keys[] = {"volume.beta.kubernetes.io/storage-class",
+                                       "volume.beta.kubernetes.io/storage-provisioner",
+                                       "volume.kubernetes.io/storage-provisioner"};
+    for (size_t i = 0; i < LENGTH_OF(keys); i++)
+        object_set_annotation(arena, &claim->base, keys[i], nullptr);
+    claim->spec->storageclassname = RESTORE_COPY_CLASS;
+    claim->spec->selector = nullptr;
+    claim->spec->datasource = nullptr;
+    claim->spec->datasourceref = nullptr;
+    claim->spec->volumeattributesclassname = nullptr;
 }

@@ -27,6 +27,10 @@ done
 ctl create deployment -n edge web --image=nginx --port=80 > /dev/null
 ctl expose deployment -n edge web --type=LoadBalancer > /dev/null
 ctl create cronjob -n edge bills --image=busybox --schedule='0 0 1 1 *' > /dev/null
+apply_text "{apiVersion: v1, kind: PersistentVolume, metadata: {name: share}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteOnce], hostPath: {path: $WORK/share}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: share, namespace: edge, annotations: {troupe.io/backup: 'false'}},
+ spec: {accessModes: [ReadWriteOnce], storageClassName: '', volumeName: share, resources: {requests: {storage: 1Gi}}}}" > /dev/null
 has_site() { from_lan curl -sf -m 5 -H 'Host: shop.test' "http://$IP/"; }
 await 60 addresses; await 60 has_site
 ADDRESSES=$(addresses) PORT=$(field service/web '.spec.ports[0].nodePort') CLUSTER_IP=$(field service/web .spec.clusterIP)
@@ -41,6 +45,7 @@ for line in 'Ingress private: is left out' 'Gateway outer: is left out' 'trial/b
 done
 check_empty "the copy has no host and no Gateway" ctl get ingress,gateway -n trial -o name
 check_text "and one Service, for the cluster only" '^web ClusterIP$' "$(NS=trial field services '.items[*].metadata.name} {.items[*].spec.type')"
+check_text "its claim cannot bind the volume of the original" '^local-path $' "$(NS=trial field pvc/share '.spec.storageClassName} {.spec.volumeName')"
 check_text "its CronJob is suspended" true "$(NS=trial field cronjob/bills .spec.suspend)"
 
 # ---- the original ---------------------------------------------------------------------------------------------------
@@ -72,7 +77,14 @@ await 30 apply_text '{apiVersion: gateway.envoyproxy.io/v1, kind: SecurityPolicy
     spec: {basicAuth: {}, targetRefs: [{kind: HTTPRoute, name: admin}]}}'
 t m1 backup > /dev/null
 ctl delete namespace guarded --timeout=120s > /dev/null
+apply_text '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: gone}, webhooks: [{name: a.gone.test,
+    admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {name: gone, namespace: default}},
+    rules: [{apiGroups: [gateway.envoyproxy.io], apiVersions: ["*"], operations: [CREATE], resources: ["*"]}]}]}' > /dev/null
+check_text "a restore fails if the policy is refused" 'SecurityPolicy guarded/login: FAILED' "$(t m1 restore --only guarded --yes 2>&1)"
+check_empty "and does not create the route" ctl get httproutes -A -o name
+ctl delete validatingwebhookconfiguration gone > /dev/null
+ctl delete namespace guarded --timeout=120s > /dev/null
 ctl delete crd securitypolicies.gateway.envoyproxy.io > /dev/null
-check_text "an undelete opens no route" 'without the SecurityPolicy' "$(t m1 undelete namespace/guarded --yes 2>&1)"
+check_text "an undelete opens no route" 'without the SecurityPolicy' "$(t m1 undelete namespace/guarded --since 10m --yes 2>&1)"
 check_text "nor does a restore" 'without the SecurityPolicy' "$(t m1 restore --only guarded --yes 2>&1)"
 check_empty "so the route stays deleted" ctl get httproutes -A -o name

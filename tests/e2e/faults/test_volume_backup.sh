@@ -210,7 +210,7 @@ for spec in 'deleted: {resource: svc, namespace: shop, name: web}' 'only: {names
 done
 plan() { t m1 restore --only shop --as copy --dry-run | tr '\n' ' '; }
 check "a claim that was created only once has no earlier one" prints_no_line 'earlier claim' plan
-check_text "a copy does not take a volume of the original" 'copy/share: is created EMPTY: another claim' "$(plan)"
+check_text "a copy does not take a volume of the original" 'copy/share: is created EMPTY, in the class local-path' "$(plan)"
 check_text "nor its release of Helm" 'sh.helm.release.v1.a.v1: is left out' "$(plan)"
 check_text "a namespace comes back under another name, on another node" 'a: restored on w2, as of ([^ ]+) copy/b: restored on w2, as of \1$' \
     "$(t m1 restore --only shop --as copy --to w2 --before "$BETWEEN" --yes | grep -v '^# ' | xargs)"

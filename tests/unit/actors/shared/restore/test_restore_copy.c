@@ -89,29 +89,24 @@ Test(restore_copy, a_cron_job_is_suspended_and_takes_no_port_of_a_node)
                  0);
 }
 
-Test(restore_copy, a_copy_writes_to_no_volume_of_its_original)
+Test(restore_copy, pods_that_could_write_to_the_files_of_the_original_are_left_out)
 {
+#define MOUNT "containers[0].volumeMounts[0].name=v"
     static const struct {
-        const char *source;
-        bool is_shared;
-    } rows[] = {{"hostPath.path=/srv/photos", true},
-                {"nfs.server=nas", true},
-                {"csi.driver=smb.example.com", true},
-                {"persistentVolumeClaim.claimName=data", false},
-                {"emptyDir.medium=Memory", false}};
+        const char *source, *mount;
+        bool is_copied;
+    } rows[] = {{"hostPath.path=/srv/photos", MOUNT, false},
+                {"nfs.server=nas", "initContainers[0].volumeMounts[0].name=v", false},
+                {"csi.driver=smb.example.com", MOUNT, false},
+                {"nfs.server=nas", MOUNT "; spec.containers[0].volumeMounts[0].readOnly=true",
+                 true},
+                {"persistentVolumeClaim.claimName=data", MOUNT, true},
+                {"emptyDir.medium=Memory", MOUNT, true}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        Core__Pod *pod =
-            build(&arena, pod_kind.type,
-                  arena_printf(&arena,
-                               "spec.volumes[0].name=v; spec.volumes[0].volumeSource.%s;"
-                               "spec.initContainers[0].volumeMounts[0].name=v;"
-                               "spec.containers[0].volumeMounts[0].name=v;"
-                               "spec.containers[0].volumeMounts[1].name=other",
-                               rows[i].source));
-        cr_expect_str_eq(or_empty(copy(&pod_kind, pod).changes),
-                         rows[i].is_shared ? "with its volume v read-only" : "");
-        cr_expect_eq(pod->spec->containers[0]->volumemounts[0]->readonly, rows[i].is_shared);
-        cr_expect_eq(pod->spec->initcontainers[0]->volumemounts[0]->readonly, rows[i].is_shared);
-        cr_expect_not(pod->spec->containers[0]->volumemounts[1]->readonly);
+        const char *script =
+            arena_printf(&arena, "spec.volumes[0].name=v; spec.volumes[0].volumeSource.%s; spec.%s",
+                         rows[i].source, rows[i].mount);
+        cr_expect_eq(!copy(&pod_kind, build(&arena, pod_kind.type, script)).refusal,
+                     rows[i].is_copied, "row %zu", i);
     }
 }
