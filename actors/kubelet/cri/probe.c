@@ -118,11 +118,8 @@ bool probe_start(probe_t *p, const Node__Probe *what) {
 }
 
 // ---- redirects --------------------------------------------------------------------------------
-// Where `location` leads from the current request. False: to another host, or to no address.
-static bool follow(probe_t *p, const char *location) {
-    CLEANUP(arena_done) arena_t arena = {0};
-    url_t url;
-    if (!url_parse(&arena, location, &url)) return false;
+// Where `url` leads from the current request. False: to another host, or to no address.
+static bool follow(probe_t *p, url_t url) {
     int folder = 0; // of the current path, for a relative one
     if (*url.scheme || *url.authority) {
         if (!*url.scheme) url.scheme = p->is_tls ? "https" : "http";
@@ -151,7 +148,11 @@ static bool follow(probe_t *p, const char *location) {
 static bool redirect(probe_t *p, bool has_ended) {
     const char *location = http_reply_header(&p->http.reply, "Location");
     if (p->redirects == PROBE_REDIRECTS_MAX) return failed(p, "stopped after 10 redirects");
-    if (location && follow(p, location)) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    url_t url;
+    if (location && !url_parse(&arena, location, &url))
+        return failed(p, "failed to parse Location header");
+    if (location && follow(p, url)) {
         p->redirects++;
         hang_up(p);
         return !begin(p);

@@ -167,6 +167,14 @@ Test(probe, a_redirect_to_an_ipv6_address_is_followed_only_on_the_same_host)
     ASSERT_NO_LEAKS();
 }
 
+Test(probe, a_redirect_that_cannot_be_parsed_fails)
+{
+    probe_server_t s = {.answers = {HTTP("302 Found", "Location: /bad%\r\n")}};
+    char *result CLEANUP(free_charp) =
+        run_against(&s, (Node__Probe){.kind = NODE__PROBE__KIND__HTTP, .path = "/"});
+    cr_expect(has_suffix(result, "/\": failed to parse Location header"), "%s", result);
+}
+
 Test(probe, a_redirect_loop_ends)
 {
     probe_server_t s = {0};
