@@ -56,7 +56,9 @@ static void call(upgrade_server_t server, text_t *findings) {
 
 static void call_url(upgrade_server_t server, const char *text, text_t *findings) {
     url_t url;
-    if (url_parse_https(findings->arena, text, &url, nullptr)) return; // no release can call it
+    why_t why;
+    if (url_parse_https(findings->arena, text, &url, &why))
+        return text_addf(findings, "%s: it cannot be called: %s\n", server.what, why.text);
     server.https.address =
         ip_with_port(findings->arena, url.host, (int)strtol(url.port, nullptr, 10));
     server.https.server_name = url.host;
