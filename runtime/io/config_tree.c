@@ -228,6 +228,8 @@ static err_t parse(arena_t *arena, const char *file, const char *text, size_t le
         return why_set(why, ERR_TOO_LARGE, "%s: %zu bytes; at most %d are read", file, len,
                        CONFIG_TEXT_MAX_BYTES);
     const text_t typed = typed_text(arena, text, len);
+    if (strlen(text_str(&typed)) < typed.len)
+        return why_set(why, ERR_MALFORMED, "%s: " TYPED_FILE_HAS_NUL, file);
     reader_t r = {
         .arena = arena, .file = file, .text = text_str(&typed), .why = why, .anchors = anchors};
     if (!yaml_parser_initialize(&r.yaml)) abort(); // out of memory

@@ -58,7 +58,7 @@ err_t typed_file_read(arena_t *arena, const char *path, text_t *ret_text, why_t 
     if (err) return err;
     while (ret_text->len && !ret_text->at[ret_text->len - 1]) ret_text->len--;
     if (strlen(text_str(ret_text)) == ret_text->len) return ERR_OK;
-    return why_set(why, ERR_MALFORMED, "%s: contains a NUL byte; save it as plain text", path);
+    return why_set(why, ERR_MALFORMED, "%s: " TYPED_FILE_HAS_NUL, path);
 }
 
 // ---- lines --------------------------------------------------------------------------------------

@@ -3,7 +3,7 @@
 // Component files, topologies, tokens, encryption keys and audit policies all pass through here.
 // The result is UTF-8 with "\n" at the ends of lines, and every line keeps its number:
 //
-//     UTF-16, with or without a byte-order mark    decoded by unicode.h
+//     UTF-16                                       decoded by unicode.h
 //     bytes that are not UTF-8                     read as Latin-1
 //     CR LF, CR                                    "\n"
 //     no-break spaces                              " "
@@ -14,6 +14,8 @@
 #pragma once
 #include "runtime/base/text.h"
 #include "runtime/base/why.h"
+
+#define TYPED_FILE_HAS_NUL "contains a NUL byte; save it as plain text in UTF-8"
 
 // Returns the text in the form above, in the arena. It may contain NUL bytes.
 text_t typed_text(arena_t *arena, const char *bytes, size_t len);
