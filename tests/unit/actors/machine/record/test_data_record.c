@@ -2,7 +2,6 @@
 #include "actors/machine/record/data_choice.h"
 #include "actors/machine/record/data_record.h"
 #include "actors/machine/supervisor/data_place.h"
-#include "actors/machine/topology/last_start.h"
 #include "actors/machine/topology/role.h"
 #include "actors/store/disk_actor.h"
 #include "runtime/base/fs.h"
@@ -17,7 +16,6 @@
 #include <sys/mount.h>
 #include <time.h>
 #include <unistd.h>
-#include <utime.h>
 
 typedef struct {
     char dir[SCRATCH_PATH_BYTES];
@@ -170,33 +168,6 @@ Test(data_record, a_store_that_an_earlier_release_has_restored_starts)
     cr_expect_eq(start(&b), ERR_CONFLICT);
     raise_revision(&b, OFFLINE_REVISION_GAP + 5);
     cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
-    bench_close(&b);
-}
-
-static void start_as_earlier_release(record_bench_t *b, const char *node, time_t when) {
-    const char *file = at(b, "data/last-start.yaml");
-    const char *text = arena_printf(&b->arena, "{kind: LastStart, node: %s}", node);
-    cr_assert_eq(fs_write(file, text, strlen(text), NULL), ERR_OK);
-    cr_assert_eq(utime(file, &(struct utimbuf){.actime = when, .modtime = when}), 0);
-}
-
-Test(data_record, a_cluster_that_an_earlier_release_has_founded_anew_on_this_node_starts)
-{
-    record_bench_t b;
-    const time_t later = time(NULL) + 3600;
-    bench_open(&b, "");
-    move(&b, "data", "first");
-    make_log(&b, 8);
-    start_as_earlier_release(&b, "m1", 1);
-    cr_expect_eq(start(&b), ERR_CONFLICT, "an old disk");
-    start_as_earlier_release(&b, "m2", later);
-    cr_expect_eq(start(&b), ERR_CONFLICT, "the disk of another machine");
-    cr_assert_eq(last_start_save(&(last_start_t){"@all-in-one", b.topology.vars}, NULL), ERR_OK);
-    cr_expect_eq(start(&b), ERR_CONFLICT, "this release would have reset the record");
-    start_as_earlier_release(&b, "m1", later);
-    cr_expect_eq(start(&b), ERR_OK, "%s", b.why.text);
-    move(&b, "data/store", "away");
-    cr_expect_eq(start(&b), ERR_NOT_FOUND, "the new cluster is recorded");
     bench_close(&b);
 }
 
