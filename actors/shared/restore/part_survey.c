@@ -2,6 +2,7 @@
 #include "actors/shared/problems/problem.h"
 #include "actors/shared/restore/restore_consent.h"
 #include "actors/shared/restore/restore_survey.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
 #include "actors/shared/volumes/local_volume.h"
 #include "runtime/api/check.h"
 #include "runtime/api/helpers/pod.h"
@@ -173,7 +174,7 @@ static err_t plan_object(part_survey_t *p, const Steps__PartObject *stored, why_
     if (!kind || !o.message) {
         text_addf(&p->unreadable, "    %s\n", problem_escape(p->arena, stored->place));
         p->batch->unreadable += !p->claim;
-        restore_batch_leave_out(p->batch, stored->place);
+        if (!p->batch->lost_policy) p->batch->lost_policy = gateway_api_policy_at(stored->place);
         return ERR_OK;
     }
     const char *name = object_meta_read(o.message)->name;

@@ -87,10 +87,6 @@ err_t restore_batch_add(restore_batch_t *b, const char *source, const restore_ob
                    o->kind == &persistentvolumeclaim_kind ? ". It stays while a pod uses it" : "");
 }
 
-void restore_batch_leave_out(restore_batch_t *b, const char *place) {
-    if (!b->lost_policy) b->lost_policy = gateway_api_policy_at(place);
-}
-
 // ---- texts --------------------------------------------------------------------------------------
 const char *restore_batch_describe(arena_t *arena, const restore_item_t *r) {
     if (r->note) return r->note;

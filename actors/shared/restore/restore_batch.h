@@ -38,9 +38,10 @@ typedef struct {
     text_t text;            // for people: the plan, and its warnings
     VEC(const char *) warnings; // the lines of the text on what does not come back
     int32_t unreadable;         // objects of a backup whose kind the cluster lacks
-    const char *lost_policy;    // the kind of an access policy that is left out; or NULL
-    const char *mixed_uids;     // the namespaces that need consent, with commas; NULL: none
-    bool has_ending_pod;        // the survey has failed only for a deleted pod that still runs
+    const char
+        *lost_policy;       // the kind of an access policy that a backup has, and the cluster lacks
+    const char *mixed_uids; // the namespaces that need consent, with commas; NULL: none
+    bool has_ending_pod;    // the survey has failed only for a deleted pod that still runs
     Operations__RestorePlan *plan;
 } restore_batch_t;
 
@@ -48,8 +49,6 @@ typedef struct {
 // deleted.
 err_t restore_batch_add(restore_batch_t *b, const char *source, const restore_object_t *o,
                         restore_item_t **ret, why_t *why) MUST_USE;
-// Notes that the object at this place is left out, since the cluster lacks its kind.
-void restore_batch_leave_out(restore_batch_t *b, const char *place);
 // Returns what happens to the object, such as "is created".
 const char *restore_batch_describe(arena_t *arena, const restore_item_t *r);
 // Adds a line to the text and to the warnings.

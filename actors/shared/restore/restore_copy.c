@@ -1,5 +1,6 @@
 #include "actors/shared/restore/restore_copy.h"
 #include "k8s/batch_v1.pb-c.h"
+#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/base/text.h"
 
@@ -153,6 +154,7 @@ void restore_copy_detach_claim(arena_t *arena, Core__PersistentVolumeClaim *clai
                                        "volume.kubernetes.io/storage-provisioner"};
     for (size_t i = 0; i < LENGTH_OF(keys); i++)
         object_set_annotation(arena, &claim->base, keys[i], nullptr);
+    object_set_annotation(arena, &claim->base, ANNOTATION_NEEDS_NEW, "yes");
     claim->spec->storageclassname = RESTORE_COPY_CLASS;
     claim->spec->selector = nullptr;
     claim->spec->datasource = nullptr;

@@ -15,6 +15,6 @@ typedef struct {
 restore_copy_t restore_copy_make(arena_t *arena, const restore_object_t *o);
 
 // A claim without data could bind any free volume of its class, also that of the original. So it
-// gets this class, whose volumes are made for one claim.
+// gets this class, and takes only the volume that is made for it.
 #define RESTORE_COPY_CLASS "local-path"
 void restore_copy_detach_claim(arena_t *arena, Core__PersistentVolumeClaim *claim);

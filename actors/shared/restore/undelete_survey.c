@@ -5,6 +5,7 @@
 #include "actors/shared/restore/restore_survey.h"
 #include "actors/shared/restore/undelete_claim.h"
 #include "actors/shared/restore/undelete_namespace.h"
+#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
 #include "runtime/api/definitions.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
@@ -148,7 +149,6 @@ static err_t plan_copy(undelete_survey_t *u, const deleted_copy_t *copy, bool is
     if (!kind && belongs) {
         u->batch->plan->has_leftout = true;
         u->batch->plan->leftout++;
-        restore_batch_leave_out(u->batch, copy->place);
         restore_batch_warn(u->batch,
                            "%s: is left out, until its CustomResourceDefinition is back\n",
                            deleted_copies_name(u->client, copy));
@@ -239,6 +239,41 @@ static void name_parts_of_charts(undelete_survey_t *u) {
     }
 }
 
+// ---- routes -------------------------------------------------------------------------------------
+static err_t check_policy(const undelete_survey_t *u, const deleted_copy_t *route,
+                          const deleted_copy_t *policy, why_t *why) {
+    const kind_t *kind = restore_object_kind(u->arena, u->client->scheme, policy->place);
+    const char *name = strrchr(policy->place, '/') + 1;
+    void *present;
+    if (kind && !stays_deleted(u, policy, kind, name)) return ERR_OK;
+    const err_t err =
+        kind ? restore_get(u->client, kind, policy->ns, name, &present, why) : ERR_NOT_FOUND;
+    if (err != ERR_NOT_FOUND) return err;
+    return why_set(why, ERR_CONFLICT,
+                   "%s would come back without the %s %s/%s, which may restrict access to it. "
+                   "Undelete %s first",
+                   deleted_copies_name(u->client, route), gateway_api_policy_at(policy->place),
+                   policy->ns, problem_escape(u->arena, name),
+                   kind ? "that" : "its CustomResourceDefinition");
+}
+
+// Without its access policy, a route would serve everybody. Any policy counts that was in the
+// route's namespace until the route was deleted, whatever the command names.
+static err_t check_policies(const undelete_survey_t *u, why_t *why) {
+    err_t err = ERR_OK;
+    for (const deleted_copy_t *c = u->copies.at; c < u->copies.at + u->copies.len; c++) {
+        if (!gateway_api_policy_at(c->place)) continue;
+        for (size_t i = 0; !err && i < u->used.len; i++) {
+            const deleted_copy_t *route = u->used.at[i];
+            if (has_prefix(route->place, GATEWAY_API_GROUP "/") && streq(route->ns, c->ns) &&
+                c->wall_ms >= route->wall_ms - UNDELETE_SLACK_MS)
+                err = check_policy(u, route, c, why);
+        }
+    }
+    return err;
+}
+
+// ---- the plan -----------------------------------------------------------------------------------
 // The objects of a definition are read by its kind, which the cluster may lack.
 static err_t add_defined_kinds(undelete_survey_t *u, const deleted_copy_t *own, why_t *why) {
     restore_object_t o;
@@ -280,6 +315,7 @@ static err_t plan_all(undelete_survey_t *u, why_t *why) {
         for (size_t i = 0; !err && i < choice.others.len; i++)
             if (undelete_is_content(&u->target, choice.others.at[i]) == is_content)
                 err = plan_copy(u, choice.others.at[i], false, why);
+    if (!err) err = check_policies(u, why);
     if (err) return err;
     advise_helm(u);
     name_parts_of_charts(u);

@@ -45,8 +45,15 @@ for line in 'Ingress private: is left out' 'Gateway outer: is left out' 'trial/b
 done
 check_empty "the copy has no host and no Gateway" ctl get ingress,gateway -n trial -o name
 check_text "and one Service, for the cluster only" '^web ClusterIP$' "$(NS=trial field services '.items[*].metadata.name} {.items[*].spec.type')"
-check_text "its claim cannot bind the volume of the original" '^local-path $' "$(NS=trial field pvc/share '.spec.storageClassName} {.spec.volumeName')"
 check_text "its CronJob is suspended" true "$(NS=trial field cronjob/bills .spec.suspend)"
+check_text "its claim cannot bind the volume of the original" '^local-path $' "$(NS=trial field pvc/share '.spec.storageClassName} {.spec.volumeName')"
+apply_text "{apiVersion: v1, kind: PersistentVolume, metadata: {name: free}, spec: {storageClassName: local-path, capacity: {storage: 1Gi},
+    accessModes: [ReadWriteOnce], hostPath: {path: $WORK/free}}}" > /dev/null
+apply_text '{apiVersion: v1, kind: Pod, metadata: {name: user, namespace: trial}, spec: {terminationGracePeriodSeconds: 0,
+    volumes: [{name: v, persistentVolumeClaim: {claimName: share}}], containers: [{name: c, image: nginx, volumeMounts: [{name: v, mountPath: /v}]}]}}' > /dev/null
+NS=trial await 60 field pvc/share .spec.volumeName
+check_text "nor a free one of its new class" '^pvc-' "$(NS=trial field pvc/share .spec.volumeName)"
+check "and its pod starts" ctl wait -n trial --for=condition=Ready pod/user --timeout=60s
 
 # ---- the original ---------------------------------------------------------------------------------------------------
 ctl delete namespace edge --timeout=120s > /dev/null
@@ -76,6 +83,10 @@ gateway_api_object HTTPRoute admin 'parentRefs: [{namespace: edge, name: outer}]
 await 30 apply_text '{apiVersion: gateway.envoyproxy.io/v1, kind: SecurityPolicy, metadata: {name: login, namespace: guarded},
     spec: {basicAuth: {}, targetRefs: [{kind: HTTPRoute, name: admin}]}}'
 t m1 backup > /dev/null
+ctl delete -n guarded httproute/admin securitypolicy/login > /dev/null
+check_text "a route is not undeleted without its policy" 'without the SecurityPolicy guarded/login' "$(t m1 undelete -n guarded httproute/admin --yes 2>&1)"
+t m1 undelete -n guarded securitypolicy/login --yes > /dev/null
+check "but after it" t m1 undelete -n guarded httproute/admin --yes
 ctl delete namespace guarded --timeout=120s > /dev/null
 apply_text '{apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingWebhookConfiguration, metadata: {name: gone}, webhooks: [{name: a.gone.test,
     admissionReviewVersions: [v1], sideEffects: None, clientConfig: {service: {name: gone, namespace: default}},
