@@ -134,7 +134,7 @@ def command_of(part: Part, switches: Optional[str]) -> list[str]:
         return ["env", *variables, "timeout", "-k", "60", "0", *idle, *words]
     if switches and re.search("/e2e/(node|faults)/", part.script):
         variables.append(f"LAB_SWITCHES={switches}")
-    limit_s = os.environ.get("E2E_TIMEOUT_S", "3600" if part.tier == "all" else "1200")
+    limit_s = os.environ.get("E2E_TIMEOUT_S", "3600" if part.tier == "all" or part.stage == "vm" else "1200")
     return ["env", "LAB_SWITCHES=", *variables, f"LOG_DIR={LOGS}/labs/{part.name}", "timeout", "-k", "60", limit_s,
             "bash", *words]
 
