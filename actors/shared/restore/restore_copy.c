@@ -1,4 +1,6 @@
 #include "actors/shared/restore/restore_copy.h"
+#include "actors/shared/routing/ingress_annotations.h"
+#include "k8s/apps_v1.pb-c.h"
 #include "k8s/batch_v1.pb-c.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
@@ -93,7 +95,42 @@ static void close_pods(const Core__PodSpec *pods, text_t *changes) {
     if (has_freed) note_change(changes, "without its hostPort");
 }
 
-// Annotations ask for addresses, names in DNS and tunnels, and each add-on has its own.
+// Annotations ask for addresses, names in DNS and tunnels, and each add-on has its own. Only those
+// for an ingress stay, since they may restrict access. Returns true if one of the user's is gone.
+static bool drop_annotations(Meta__ObjectMeta *meta) {
+    const size_t len = meta->n_annotations;
+    bool has_dropped = false;
+    meta->n_annotations = 0;
+    for (size_t i = 0; i < len; i++) {
+        const char *key = or_empty(meta->annotations[i]->key);
+        if (ingress_annotations_reads_on_service(key))
+            meta->annotations[meta->n_annotations++] = meta->annotations[i];
+        else
+            has_dropped |= !streq(key, "kubectl.kubernetes.io/last-applied-configuration");
+    }
+    return has_dropped;
+}
+
+// A claim of the copy must not bind a free volume, which may be meant for the original.
+static void close_template(arena_t *arena, Meta__ObjectMeta **meta) {
+    Core__PersistentVolumeClaim holder = CORE__PERSISTENT_VOLUME_CLAIM__INIT;
+    holder.metadata = *meta;
+    object_set_annotation(arena, &holder.base, ANNOTATION_NEEDS_NEW, "yes");
+    *meta = holder.metadata;
+}
+
+static void close_templates(arena_t *arena, const restore_object_t *o, const Core__PodSpec *pods) {
+    for (size_t i = 0; i < pods->n_volumes; i++) {
+        const Core__VolumeSource *source = pods->volumes[i]->volumesource;
+        if (source && source->ephemeral && source->ephemeral->volumeclaimtemplate)
+            close_template(arena, &source->ephemeral->volumeclaimtemplate->metadata);
+    }
+    if (o->kind != &statefulset_kind) return;
+    const Apps__StatefulSetSpec *set = ((Apps__StatefulSet *)o->message)->spec;
+    for (size_t i = 0; i < set->n_volumeclaimtemplates; i++)
+        close_template(arena, &set->volumeclaimtemplates[i]->metadata);
+}
+
 static void close_service(Core__Service *service, text_t *changes) {
     Core__ServiceSpec *spec = service->spec;
     const char *type = or_empty(spec->type);
@@ -102,13 +139,7 @@ static void close_service(Core__Service *service, text_t *changes) {
         spec->type = "ClusterIP";
     }
     if (spec->n_externalips) note_change(changes, "without its externalIPs");
-    for (size_t i = 0; i < service->metadata->n_annotations; i++)
-        if (!streq(service->metadata->annotations[i]->key,
-                   "kubectl.kubernetes.io/last-applied-configuration")) {
-            note_change(changes, "without its annotations");
-            break;
-        }
-    service->metadata->n_annotations = 0;
+    if (drop_annotations(service->metadata)) note_change(changes, "without its annotations");
     spec->n_externalips = spec->n_loadbalancersourceranges = 0;
     spec->loadbalancerip = spec->loadbalancerclass = spec->externaltrafficpolicy = nullptr;
     spec->has_allocateloadbalancernodeports = false;
@@ -145,6 +176,7 @@ restore_copy_t restore_copy_make(arena_t *arena, const restore_object_t *o) {
     if (o->kind == &cronjob_kind) suspend(((Batch__CronJob *)o->message)->spec, &changes);
     if (o->kind == &service_kind) close_service((Core__Service *)o->message, &changes);
     if (pods.spec) close_pods(pods.spec, &changes);
+    if (pods.spec) close_templates(arena, o, pods.spec);
     return (restore_copy_t){.changes = changes.len ? changes.at : nullptr};
 }
 

@@ -2,12 +2,13 @@
 #include "actors/shared/problems/problem.h"
 #include "actors/shared/restore/deleted.h"
 #include "actors/shared/restore/namespace_owner.h"
-#include "actors/shared/routing/gateway_api/gateway_api_kinds.h"
+#include "actors/shared/routing/gateway_api/gateway_api_plan.h"
 #include "actors/shared/routing/load_balancer.h"
 #include "actors/shared/routing/object_age.h"
 #include "actors/shared/store_keys/object_keys.h"
 #include "k8s/apps_v1.pb-c.h"
 #include "k8s/rbac_v1.pb-c.h"
+#include "runtime/api/custom.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/fill.h"
 #include "runtime/api/message/repeated.h"
@@ -91,6 +92,14 @@ bool restore_object_claims_hosts(const kind_t *kind) {
     return kind == &ingress_kind || streq(kind->group, GATEWAY_API_GROUP);
 }
 
+// The route's own status says whether a policy closed it, wherever that was and whatever it is now.
+static void keep_protection(arena_t *arena, const restore_object_t *o) {
+    GATEWAY_API_EACH(parent, node_get(custom_content(arena, o->message), "status"), "parents")
+        GATEWAY_API_EACH(condition, parent, "conditions")
+            if (streq(or_empty(node_get_str(condition, "reason")), GATEWAY_API_PROTECTED))
+                object_set_annotation(arena, o->message, GATEWAY_API_WAS_PROTECTED, "true");
+}
+
 static void keep_identity(arena_t *arena, ProtobufCMessage *ns, const char *new_name) {
     const bool is_copy = !streq(or_empty(object_meta_read(ns)->name), new_name);
     const char *id = namespace_owner_id(ns);
@@ -108,6 +117,7 @@ void restore_object_prepare(arena_t *arena, const restore_object_t *o, const cha
     if (is_kind(o, "Service"))
         keep_balancer_addresses(arena, (Core__Service *)o->message, !streq(meta->namespace_, ns));
     if (restore_object_claims_hosts(o->kind)) object_age_keep(arena, o->message);
+    if (streq(o->kind->group, GATEWAY_API_GROUP)) keep_protection(arena, o);
     if (is_kind(o, "Pod")) {
         Core__PodSpec *spec = ((Core__Pod *)o->message)->spec;
         if (!is_tied_to_node(spec)) spec->nodename = NULL;

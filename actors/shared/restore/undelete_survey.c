@@ -245,13 +245,14 @@ static err_t check_policy(const undelete_survey_t *u, const deleted_copy_t *rout
     const kind_t *kind = restore_object_kind(u->arena, u->client->scheme, policy->place);
     const char *name = strrchr(policy->place, '/') + 1;
     void *present;
-    if (kind && !stays_deleted(u, policy, kind, name)) return ERR_OK;
+    for (size_t i = 0; i < u->used.len; i++)
+        if (streq(u->used.at[i]->place, policy->place)) return ERR_OK;
     const err_t err =
         kind ? restore_get(u->client, kind, policy->ns, name, &present, why) : ERR_NOT_FOUND;
     if (err != ERR_NOT_FOUND) return err;
     return why_set(why, ERR_CONFLICT,
                    "%s would come back without the %s %s/%s, which may restrict access to it. "
-                   "Undelete %s first",
+                   "Undelete %s first, or drop it for good with --erase",
                    deleted_copies_name(u->client, route), gateway_api_policy_at(policy->place),
                    policy->ns, problem_escape(u->arena, name),
                    kind ? "that" : "its CustomResourceDefinition");

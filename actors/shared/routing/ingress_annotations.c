@@ -128,13 +128,17 @@ static void add_key(text_t *list, const char *key) {
     if (list->len < LIST_MAX_BYTES) text_addf(list, "%s%s", list->len ? ", " : "", key);
 }
 
+bool ingress_annotations_reads_on_service(const char *key) {
+    return has_prefix(key, SERVICE_PREFIX) || streq(key, KONG_PLUGINS);
+}
+
 static ingress_annotations_t read_all(arena_t *arena, const Meta__ObjectMeta *meta,
-                                      const char *only_prefix) {
+                                      bool is_service) {
     text_t protecting = {.arena = arena}, ignored = {.arena = arena};
     ingress_annotations_t found = {0};
     for (size_t i = 0; i < meta->n_annotations; i++) {
         const char *key = or_empty(meta->annotations[i]->key), *slash = strchr(key, '/');
-        if (!slash || !(has_prefix(key, only_prefix) || streq(key, KONG_PLUGINS))) continue;
+        if (!slash || (is_service && !ingress_annotations_reads_on_service(key))) continue;
         const char *name = slash + 1, *value = or_empty(meta->annotations[i]->value);
         if (!streq(key, OWN_PREFIX "ssl-redirect") &&
             !is_of_other_controller(key, (size_t)(slash - key))) {
@@ -167,9 +171,9 @@ ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking_
                                        .protects_hosts = true,
                                        .has_patterns = true,
                                        .is_set_aside = true};
-    return read_all(arena, object_meta_read(&ingress->base), "");
+    return read_all(arena, object_meta_read(&ingress->base), false);
 }
 
 ingress_annotations_t ingress_annotations_of_service(arena_t *arena, const Core__Service *service) {
-    return read_all(arena, object_meta_read(&service->base), SERVICE_PREFIX);
+    return read_all(arena, object_meta_read(&service->base), true);
 }

@@ -39,3 +39,4 @@ typedef struct {
 ingress_annotations_t ingress_annotations_read(arena_t *arena, const Networking__Ingress *ingress);
 // Sets only `protocol`, `protecting` and `ignored`.
 ingress_annotations_t ingress_annotations_of_service(arena_t *arena, const Core__Service *service);
+bool ingress_annotations_reads_on_service(const char *key);

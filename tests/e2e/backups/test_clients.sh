@@ -79,10 +79,23 @@ check "and the older Ingress has its host" until_true 60 has_site
 # ---- a route needs its access policy --------------------------------------------------------------------------------
 gateway_api_definition gateway.envoyproxy.io SecurityPolicy securitypolicies | ctl apply -f - > /dev/null
 ctl create namespace guarded > /dev/null
-gateway_api_object HTTPRoute admin 'parentRefs: [{namespace: edge, name: outer}]' | ctl apply -n guarded -f - > /dev/null
+gateway_api_object Gateway own 'gatewayClassName: troupe, listeners: [{name: http, port: 80, protocol: HTTP}]' | ctl apply -n guarded -f - > /dev/null
+gateway_api_object HTTPRoute admin 'parentRefs: [{name: own}]' | ctl apply -n guarded -f - > /dev/null
 await 30 apply_text '{apiVersion: gateway.envoyproxy.io/v1, kind: SecurityPolicy, metadata: {name: login, namespace: guarded},
     spec: {basicAuth: {}, targetRefs: [{kind: HTTPRoute, name: admin}]}}'
+is_closed() { NS=guarded field httproute/admin '.status.parents[0].conditions[*].reason' | grep UnsupportedProtection; }
+await 60 is_closed
 t m1 backup > /dev/null
+ctl delete -n guarded httproute/admin > /dev/null
+target() { ctl patch -n guarded securitypolicy login --type=merge -p "{\"spec\":{\"targetRefs\":[{\"kind\":\"HTTPRoute\",\"name\":\"$1\"}]}}" > /dev/null; } # ROUTE
+target other
+for way in 'undelete -n guarded httproute/admin' 'restore --only guarded'; do
+    ctl delete -n guarded httproute/admin --ignore-not-found > /dev/null
+    # shellcheck disable=SC2086
+    t m1 $way --yes > /dev/null
+    check "after $way, a route whose policy has changed stays closed" until_true 30 is_closed
+done
+target admin
 ctl delete -n guarded httproute/admin securitypolicy/login > /dev/null
 check_text "a route is not undeleted without its policy" 'without the SecurityPolicy guarded/login' "$(t m1 undelete -n guarded httproute/admin --yes 2>&1)"
 t m1 undelete -n guarded securitypolicy/login --yes > /dev/null

@@ -11,21 +11,24 @@
 #include "k8s/core_v1.pb-c.h"
 #include "runtime/api/kinds.h"
 
-#define GATEWAY_API_GROUP        "gateway.networking.k8s.io"
-#define GATEWAY_API_CLASS        "troupe"
-#define GATEWAY_API_CONTROLLER   "troupe.io/gateway"
-#define GATEWAY_API_NAMESPACE    "kube-system"
-#define GATEWAY_API_MAP          "troupe-gateway-api"
-#define GATEWAY_API_VERSION      "version."
-#define GATEWAY_API_AUTHORITY    "authority."
-#define GATEWAY_API_FORBIDDEN    "forbidden."
-#define GATEWAY_API_CLAIMS       "claims" // hashes, each before a space
+#define GATEWAY_API_GROUP         "gateway.networking.k8s.io"
+#define GATEWAY_API_CLASS         "troupe"
+#define GATEWAY_API_CONTROLLER    "troupe.io/gateway"
+#define GATEWAY_API_NAMESPACE     "kube-system"
+#define GATEWAY_API_MAP           "troupe-gateway-api"
+#define GATEWAY_API_VERSION       "version."
+#define GATEWAY_API_AUTHORITY     "authority."
+#define GATEWAY_API_FORBIDDEN     "forbidden."
+#define GATEWAY_API_CLAIMS        "claims" // hashes, each before a space
 // A finding of a node about other ports than 80 and 443. It moves no address.
-#define GATEWAY_API_PORT_TAKEN   "ListenerPortTaken"
+#define GATEWAY_API_PORT_TAKEN    "ListenerPortTaken"
 // The reason of a condition: an access policy of another controller targets the object.
-#define GATEWAY_API_PROTECTED    "UnsupportedProtection"
+#define GATEWAY_API_PROTECTED     "UnsupportedProtection"
+// On a route that had that reason when it was deleted or backed up. Without a policy it stays
+// closed.
+#define GATEWAY_API_WAS_PROTECTED "troupe.io/was-protected"
 // Kong names its logins in this annotation.
-#define GATEWAY_API_KONG_PLUGINS "konghq.com/plugins"
+#define GATEWAY_API_KONG_PLUGINS  "konghq.com/plugins"
 
 enum { GATEWAY_API_PORTS_MAX = 64 }; // for one Gateway with its ListenerSets
 

@@ -436,9 +436,14 @@ static void add_rules(gateway_api_reader_t *r, const node_t *spec, bool is_termi
 
 // A BackendTLSPolicy applies to a TLSRoute only where a listener ends TLS. So a route with both
 // kinds of listeners has two sets of backends.
+static void add_all_rules(gateway_api_reader_t *r, const node_t *spec, unsigned modes) {
+    const unsigned terminates = 1U << GATEWAY_API_MODE_TERMINATE;
+    if (modes != terminates) add_rules(r, spec, false);
+    if (modes & terminates) add_rules(r, spec, true);
+}
+
 gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api_result_t *route,
                                            const node_t *spec, unsigned modes) {
-    const unsigned terminates = 1U << GATEWAY_API_MODE_TERMINATE;
     gateway_api_reader_t r = {.p = p, .route = route};
     r.end = &r.rules.matches;
     gateway_api_check_fields(p, &r.why, "UnsupportedValue", spec,
@@ -446,8 +451,16 @@ gateway_api_rules_t gateway_api_read_rules(gateway_api_planner_t *p, gateway_api
     if (r.why.reason) r.failure = GATEWAY_API_FAIL;
     if (!gateway_api_check_protection(p, &r.protection, &route->object, ""))
         r.failure = GATEWAY_API_REFUSE;
-    if (modes != terminates) add_rules(&r, spec, false);
-    if (modes & terminates) add_rules(&r, spec, true);
+    add_all_rules(&r, spec, modes);
+    if (!r.protection.reason &&
+        object_annotation(route->object.message, GATEWAY_API_WAS_PROTECTED)) {
+        r = (gateway_api_reader_t){.p = p, .route = route, .failure = GATEWAY_API_REFUSE};
+        r.end = &r.rules.matches;
+        gateway_api_fail(p, &r.protection, GATEWAY_API_PROTECTED,
+                         "requests are refused, because the route has come back without its access "
+                         "policy; to open it, remove its annotation " GATEWAY_API_WAS_PROTECTED);
+        add_all_rules(&r, spec, modes);
+    }
     *(r.has_served_rule ? &route->partial : &route->refusal) =
         r.protection.reason ? r.protection : r.why;
     return r.rules;

@@ -1,7 +1,9 @@
 // A copy of a namespace has nothing that leads the original's clients to it.
 #include "actors/shared/restore/restore_copy.h"
+#include "k8s/apps_v1.pb-c.h"
 #include "k8s/batch_v1.pb-c.h"
 #include "runtime/api/custom.h"
+#include "runtime/api/helpers/volumes.h"
 #include "support/build.h"
 #include "support/leaks.h"
 
@@ -109,4 +111,27 @@ Test(restore_copy, pods_that_could_write_to_the_files_of_the_original_are_left_o
         cr_expect_eq(!copy(&pod_kind, build(&arena, pod_kind.type, script)).refusal,
                      rows[i].is_copied, "row %zu", i);
     }
+}
+
+Test(restore_copy, a_service_keeps_its_protections)
+{
+    Core__Service *s = build(&arena, service_kind.type,
+                             "spec.type=ClusterIP; metadata.annotations[a]=b;"
+                             "metadata.annotations[konghq.com/plugins]=login");
+    cr_expect_str_eq(copy(&service_kind, s).changes, "without its annotations");
+    cr_assert_eq(s->metadata->n_annotations, 1);
+    cr_expect_str_eq(s->metadata->annotations[0]->key, "konghq.com/plugins");
+}
+
+Test(restore_copy, claims_from_templates_take_no_free_volume)
+{
+    Apps__StatefulSet *set =
+        build(&arena, statefulset_kind.type,
+              "spec.volumeClaimTemplates[0].metadata.name=data; spec.template.spec.volumes[0]"
+              ".volumeSource.ephemeral.volumeClaimTemplate.spec.storageClassName=manual");
+    cr_assert_null(copy(&statefulset_kind, set).refusal);
+    cr_expect(object_annotation(&set->spec->volumeclaimtemplates[0]->base, ANNOTATION_NEEDS_NEW));
+    const Core__VolumeSource *source = set->spec->template_->spec->volumes[0]->volumesource;
+    cr_expect_str_eq(source->ephemeral->volumeclaimtemplate->metadata->annotations[0]->key,
+                     ANNOTATION_NEEDS_NEW);
 }

@@ -57,6 +57,19 @@ Test(gateway_api_protections, a_policy_for_a_service_closes_the_rules_that_lead_
                 EVERYTHING);
 }
 
+Test(gateway_api_protections, a_route_that_has_come_back_without_its_policy_stays_closed)
+{
+#define BACK                                                                                       \
+    GATEWAY_API_OBJECT("HTTPRoute", "d", "u",                                                      \
+                       "annotations: {" GATEWAY_API_WAS_PROTECTED ": 'true'}, spec: {parentRefs: " \
+                       "[{name: g}], hostnames: [u], rules: [{" TO(                                \
+                           80) "}, {name: admin, "                                                 \
+                               "matches: [{path: {value: /admin}}], " TO(81) "}]}")
+    expect_open(BACK, EVERYTHING);
+    expect_open(BACK LOGIN("d", "targetRef: {kind: HTTPRoute, name: u, sectionName: admin}"),
+                "r| r|/admin s| u| t| ");
+}
+
 Test(gateway_api_protections, a_policy_reaches_another_namespace_only_with_its_grant)
 {
 #define FAR LOGIN("f", "targetSelectors: [{kind: HTTPRoute, namespaces: {from: All}}]")
