@@ -65,7 +65,7 @@ const char *api_address_or_own(arena_t *arena, const topology_vars_t *vars, int6
     api_address_t address = {""};
     client_t *client = NULL;
     if (!access(arena_printf(arena, "%s/troupe.sock", vars->run), W_OK) &&
-        !admin_connect(vars, 0, &client, NULL))
+        !admin_connect(vars, wait_ms, &client, NULL))
         while (api_address_get(client, arena, &address, NULL) && wait_until(deadline_ms, POLL_MS))
             continue;
     client_destroy(&client);
