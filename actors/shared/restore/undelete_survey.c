@@ -258,18 +258,23 @@ static err_t check_policy(const undelete_survey_t *u, const deleted_copy_t *rout
                    kind ? "that" : "its CustomResourceDefinition");
 }
 
-// Without its access policy, a route would serve everybody. Any policy counts that was in the
-// route's namespace until the route was deleted, whatever the command names.
+// Returns a route of the plan that was in the policy's namespace with it, or NULL.
+static const deleted_copy_t *find_route(const undelete_survey_t *u, const deleted_copy_t *policy) {
+    for (size_t i = 0; i < u->used.len; i++) {
+        const deleted_copy_t *route = u->used.at[i];
+        if (has_prefix(route->place, GATEWAY_API_GROUP "/") && streq(route->ns, policy->ns) &&
+            policy->wall_ms >= route->wall_ms - UNDELETE_SLACK_MS)
+            return route;
+    }
+    return NULL;
+}
+
+// Without its access policy, a route would serve everybody, whatever the command names.
 static err_t check_policies(const undelete_survey_t *u, why_t *why) {
     err_t err = ERR_OK;
-    for (const deleted_copy_t *c = u->copies.at; c < u->copies.at + u->copies.len; c++) {
-        if (!gateway_api_policy_at(c->place)) continue;
-        for (size_t i = 0; !err && i < u->used.len; i++) {
-            const deleted_copy_t *route = u->used.at[i];
-            if (has_prefix(route->place, GATEWAY_API_GROUP "/") && streq(route->ns, c->ns) &&
-                c->wall_ms >= route->wall_ms - UNDELETE_SLACK_MS)
-                err = check_policy(u, route, c, why);
-        }
+    for (const deleted_copy_t *c = u->copies.at; !err && c < u->copies.at + u->copies.len; c++) {
+        const deleted_copy_t *route = gateway_api_policy_at(c->place) ? find_route(u, c) : NULL;
+        if (route) err = check_policy(u, route, c, why);
     }
     return err;
 }
