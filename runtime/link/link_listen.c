@@ -18,7 +18,7 @@ typedef struct {
     link_socket_t socket;
     imap_t conns; // routing id → conn_t *, owned
     uint64_t settles;
-    bool is_tcp, has_file;
+    bool is_tcp, removes_file;
     int keys_fd; // inotify on the folder of allowed keys; -1: not needed yet
 } listener_t;
 
@@ -212,7 +212,8 @@ static err_t bind_socket(listener_t *self, const listen_options_t *o, why_t *why
     CLEANUP(close_fdp) int fd = -1;
     err_t e = self->is_tcp ? link_curve_server(self->socket.socket, o, why) : open_ipc(o, &fd, why);
     if (e) return e;
-    self->has_file = !self->is_tcp;
+    // The parent would take a missing socket of the parts for a loss, and restart them all.
+    self->removes_file = !self->is_tcp && !o->is_for_parts;
     if (zmq_setsockopt(self->socket.socket, ZMQ_USE_FD, &fd, sizeof fd) < 0 ||
         bind_when_free(self, o->endpoint) < 0)
         return why_set(why, errno == EADDRINUSE ? ERR_EXISTS : err_from_errno(errno), "%s: %s",
@@ -258,7 +259,7 @@ static void stop(actor_t *me) {
     }
     imap_done(&self->conns);
     link_socket_close(me, &self->socket);
-    if (self->has_file) {
+    if (self->removes_file) {
         const listen_options_t *o = &self->link.args->listen;
         keeper_call(link_op_listen, (void *)o, &(keeper_request_t){o->endpoint});
     }

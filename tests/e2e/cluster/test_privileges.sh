@@ -91,6 +91,13 @@ cp -r "$CONFIG/machines" "$CONFIG/copy" && mv "$CONFIG/machines" "$CONFIG/old" &
 check "and when one of its folders is replaced" await 30 is_new m1 "$pid"
 check_text "the other processes go on" "^$others\$" "$(pid_of m1/agent) $(pid_of m1/edge)"
 check "and are linked again" await 30 resolves m1
+pid=$(pid_of m1) parent=$(on m1 ps -o ppid= -p "$(pid_of m1)" | xargs)
+on m1 kill -STOP "$parent" && on m1 kill "$pid"
+has_ended() { on m1 ps -o stat= -p "$1" | grep -q Z; } # PID
+check "a process ends while the parent is stopped" await 20 has_ended "$pid"
+check "and leaves the sockets of the others, which the parent would miss" test -S "$WORK/m1/run/agent/hub"
+on m1 kill -CONT "$parent"
+check "it starts again" await 30 is_new m1 "$pid"
 pid=$(pid_of m1)
 chown -R root:root "$CONFIG" "$DATA/store"; chmod 600 "$DATA/store/log"
 is_given_back() { [ "$(stat -c %u "$CONFIG/machines" "$DATA/store/log" | sort -u)" = "$CONTROL" ]; }
