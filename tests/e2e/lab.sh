@@ -21,6 +21,7 @@ here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 . "$here/scripts/lib/programs.sh"
 [ "$(id -u)" -ne 0 ] || need_programs scripts/packages cc curl ip iptables nft nsenter pgrep python3 unshare
 BIN=${TROUPE_BIN:-$here/build/release/bin}
+PATH=$here/build/restic:$PATH # see scripts/restic
 LAB=tl$$
 NET=172.31.20
 PATIENCE_S=${TROUPE_TEST_PATIENCE_S:-0}

@@ -42,7 +42,7 @@ pair_boot() {
     mkdir -p "$files/etc" "$files/var/lib/troupe/volumes"
     echo '/dev/vdb /var/lib/troupe/volumes ext4 defaults 0 0' > "$files/etc/volumes.fstab"
     [ -e "$files/etc/mount-volumes" ] || echo 'mount -T /etc/volumes.fstab -a' > "$files/etc/mount-volumes"
-    vm_new bookworm amd64 drbd-utils sqlite3 nftables e2fsprogs wireguard-tools rsync restic
+    vm_new bookworm amd64 drbd-utils sqlite3 nftables e2fsprogs wireguard-tools rsync
     trap 'code=$?; pair_done $code; (exit $code); lab_done' EXIT
     for name in w1 w2; do
         mkdir "$WORK/$name"

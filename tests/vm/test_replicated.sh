@@ -631,7 +631,7 @@ part_backup() {
     check_served_on "$p" "after the restore of its data"
     check_whole "both copies were replaced"
     # shellcheck disable=SC2016
-    guest "$p" 'printf "#!/bin/sh\n[ \$2 != backup ] || exec sleep 9876\nexec /usr/bin/restic \"\$@\"\n" | install /dev/stdin /usr/local/bin/restic'
+    guest "$p" 'printf "#!/bin/sh\n[ \$2 != backup ] || exec sleep 9876\nexec /usr/libexec/troupe/restic \"\$@\"\n" | install /dev/stdin /usr/local/bin/restic'
     master backup > "$WORK/slow.out" 2>&1 & local slow=$!
     check "a slow backup reads the volume" guest_until "$p" 'pgrep -xf "sleep 9876"'
     check "its node is drained all the same" ctl drain "$p" --timeout="${WAIT_S}s" # a move would wait for the backup

@@ -26,8 +26,8 @@ void catalog_record(arena_t *arena, Catalog__Repository *r, const char *claim,
     } else if (outcome->failure) {
         entry->note = outcome->failure;
     } else if (outcome->near_node && !*r->failure) {
-        entry->note = arena_printf(arena, "only in the folder of %s", outcome->near_node);
-        entry->is_elsewhere = r->is_elsewhere = true;
+        entry->note = arena_printf(arena, "only in the folder of %s; mount one share on all nodes",
+                                   outcome->near_node);
     } else {
         entry->note = arena_printf(arena, "the new copy cannot be read back%s%s",
                                    *r->failure ? ": " : "", r->failure);

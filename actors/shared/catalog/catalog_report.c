@@ -33,6 +33,14 @@ static bool is_in_part(const char *claim, const char *part) {
     return !part || streq(claim, part) || (has_prefix(claim, part) && claim[strlen(part)] == '/');
 }
 
+bool catalog_report_concerns(const Catalog__Repository *r, const char *part) {
+    CATALOG_EACH(entry, r, entries)
+        if (is_in_part(entry->claim, part)) return true;
+    CATALOG_EACH(copy, r, copies)
+        if (is_in_part(copy->label, part)) return true;
+    return !part;
+}
+
 static void add_note(backup_row_t *row, const char *subject, const char *note) {
     if (row->notes_len++ < NOTES_MAX)
         text_addf(&row->notes, "%s%s: %.*s", row->notes.len ? "; " : "", subject, NOTE_BYTES_MAX,

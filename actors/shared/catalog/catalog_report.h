@@ -8,6 +8,9 @@
 size_t catalog_report_table(arena_t *arena, const Catalog__Catalog *c, const char *part,
                             text_t *out);
 
+// Returns true if that table depends on the repository.
+bool catalog_report_concerns(const Catalog__Repository *r, const char *part);
+
 // Returns what the repository has lost, as the end of a sentence about it, or NULL.
 const char *catalog_report_loss(arena_t *arena, const Catalog__Catalog *c,
                                 const Catalog__Repository *r);

@@ -213,6 +213,7 @@ static const Operations__OperationStep *copy_group(operation_plan_t *p, const ch
     Steps__Step *request = plan_node_step(p, node, STEPS__STEP__ACTION__COPY_VOLUMES);
     add_running_volumes(p, request);
     backup_hooks_add_unfrozen(p, request);
+    request->may_defer = backup_groups_next(p->view, p->status, scope_of(p)).len;
     request->leaves_drafts = request->n_unfrozen_pods || !backup_hooks_have_held(p);
     return try_with_access(p, COPY_STEP, request);
 }
@@ -255,7 +256,10 @@ static const Operations__OperationStep *annotate(operation_plan_t *p, step_key_t
 static const char *describe_copy(const operation_plan_t *p, const Operations__CopyResult *copy,
                                  const char *note, const Operations__OperationStep *annotated) {
     text_t text = {.arena = p->arena};
-    text_addf(&text, "copied, frozen for %lld ms", (long long)copy->frozenmillis);
+    if (copy->unchanged)
+        text_add(&text, "copied earlier, and unchanged since");
+    else
+        text_addf(&text, "copied, frozen for %lld ms", (long long)copy->frozenmillis);
     if (copy->torn) text_add(&text, ", but NOT of one moment: a program kept writing");
     if (!is_empty(note)) text_addf(&text, "; %.*s", FAILURE_MAX_BYTES, note);
     if (!step_has_succeeded(annotated))
@@ -270,6 +274,30 @@ static Operations__CopyResult *essence_of(arena_t *arena, const Operations__Copy
     kept->has_ownmachine = kept->ownmachine = copy->ownmachine;
     kept->has_torn = kept->torn = copy->torn;
     return kept;
+}
+
+static bool drop_steps_of_group(operation_plan_t *p) {
+    plan_drop(p, plan_find(p, COPY_STEP));
+    plan_drop(p, plan_find(p, FINISH_STEP));
+    plan_drop(p, plan_find(p, STOP_STEP));
+    (void)backup_hooks_drop_done(p);
+    return true;
+}
+
+static bool defer_group(operation_plan_t *p) {
+    PLAN_EACH_VOLUME(p, v) if (is_running(v)) v->state = OPERATION_DEFERRED;
+    return drop_steps_of_group(p);
+}
+
+// Returns false if no group is deferred.
+static bool resume_group(operation_plan_t *p) {
+    int32_t group = 0;
+    PLAN_EACH_VOLUME(p, v) {
+        if (!streq(v->state, OPERATION_DEFERRED) || (group && v->group != group)) continue;
+        group = v->group;
+        v->state = OPERATION_RUNNING;
+    }
+    return group;
 }
 
 static bool end_group(operation_plan_t *p, const Operations__StepResult *result,
@@ -290,11 +318,7 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *result,
                                              : describe_copy(p, &copy, result->note, annotated));
         plan_drop(p, annotated);
     }
-    plan_drop(p, plan_find(p, COPY_STEP));
-    plan_drop(p, plan_find(p, FINISH_STEP));
-    plan_drop(p, plan_find(p, STOP_STEP));
-    (void)backup_hooks_drop_done(p);
-    return true;
+    return drop_steps_of_group(p);
 }
 
 static bool run_group(operation_plan_t *p, const char *node) {
@@ -318,6 +342,7 @@ static bool run_group(operation_plan_t *p, const char *node) {
                                        plan_node_step(p, copy->node, STEPS__STEP__ACTION__STOP)}))
         return false;
     if (!backup_hooks_end(p, share_ms(p))) return false;
+    if (STEP_RESULT(step_result(copy), copy).deferred) return defer_group(p);
     const Operations__OperationStep *last = finish_copy(p, copy);
     return last && end_group(p, step_result(copy),
                              step_has_succeeded(last) ? backup_hooks_failure(p) : last->message);
@@ -358,6 +383,7 @@ static bool copy_volumes(operation_plan_t *p) {
         const Operations__OperationVolume *running = first_running(p);
         if (running && !run_group(p, running->node)) return false;
         const backup_group_t group = backup_groups_next(p->view, p->status, scope_of(p));
+        if (!group.len && resume_group(p)) continue;
         if (!group.len) break;
         if (may_return(p, group.node))
             return plan_wait(p, OPERATION_WAIT_NODE,
@@ -468,7 +494,8 @@ static bool release(operation_plan_t *p) {
     if (!step_has_succeeded(plan_find(p, verifies_only(p) ? VERIFY_STEP : WRITE_STEP)) ||
         !is_sent(p) || first_running(p))
         plan_note_failure(p, PLAN_STEPS_MISSING);
-    PLAN_EACH_VOLUME(p, v) if (is_running(v)) v->state = OPERATION_CANCELLED;
+    PLAN_EACH_VOLUME(p, v)
+    if (is_running(v) || streq(v->state, OPERATION_DEFERRED)) v->state = OPERATION_CANCELLED;
     if (CANARY(BACKUP_SKIPS_UNLOCK)) return true;
     if (!backup_hooks_end(p, share_ms(p)) || !record_outcome(p)) return false;
     const char *node = backup_hooks_drop_done(p);

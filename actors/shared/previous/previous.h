@@ -12,3 +12,6 @@
 void previous_add_alarms(const problems_t *problems, Store__StatusReply *reply);
 // Sets `keeps_values`. Without it, 0.4.0 refuses to change a setting that the masters share.
 void previous_complete_master_state(Keys__MasterState *state);
+
+// A node of 0.4.0 deletes the copies beyond `keep` of steps.Access, unless it has this value.
+constexpr int64_t PREVIOUS_KEEP_ALL = INT32_MAX;

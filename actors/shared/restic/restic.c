@@ -1,6 +1,6 @@
 #include "actors/shared/restic/restic.h"
 #include "actors/shared/operations/node_step.h"
-#include "actors/shared/restic/restic_absence.h"
+#include "actors/shared/restic/restic_program.h"
 #include "actors/shared/restic/restic_ssh.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
@@ -8,7 +8,6 @@
 #include "runtime/base/map.h"
 #include "runtime/base/vec.h"
 #include "runtime/format/human_bytes.h"
-#include "runtime/linux/program.h"
 #include "runtime/linux/spawn.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -30,6 +29,7 @@ enum {
     NICENESS = 10,
     IO_PRIORITY_LOW = 2 << 13 | 7, // the last level of the class "best effort"
     EXIT_INCOMPLETE = 3,
+    EXIT_NO_REPOSITORY = 10,
 };
 
 typedef VEC(const char *) restic_strings_t;
@@ -130,6 +130,13 @@ static void report_progress(const restic_t *r, const restic_child_t *child, int6
                        r->writes_files ? "read and written" : "read");
 }
 
+// restic has no exit code for this, and repeats its first request for 15 minutes.
+static bool lacks_bucket(const char *errors) {
+    static const char words[] = "bucket does not exist";
+    return has_prefix(errors, "Stat(<config/>) returned error, retrying") &&
+           memmem(errors, strcspn(errors, "\n"), words, strlen(words));
+}
+
 // Returns why it must be killed, or NULL.
 static const char *check_child(const restic_t *r, restic_child_t *child) {
     int64_t now_ms = clock_monotonic_ms();
@@ -138,8 +145,7 @@ static const char *check_child(const restic_t *r, restic_child_t *child) {
         return "the volume was unmounted, as for a move to its other node; repeat the backup";
     const char *reason = r->check ? r->check(r->check_arg) : NULL;
     if (reason) return reason;
-    if (restic_absence_is_retried(r->repository, text_str(&child->texts[1])))
-        return "the repository is not found";
+    if (lacks_bucket(text_str(&child->texts[1]))) return "the repository is not found";
     if (now_ms < child->reported_ms + PROGRESS_MS) return NULL;
     // One piece of zeros in the repository can fill a file of any size. Other commands also write
     // when they only repeat a request.
@@ -191,10 +197,8 @@ static void mend_cache(const restic_t *r) {
 
 // Finds the program, and makes its cache.
 static err_t prepare_start(const restic_t *r, const char **ret_program, why_t *why) {
-    CLEANUP(free_charp) char *program = program_find("restic");
-    *ret_program = arena_strdup(r->arena, or_empty(program));
-    if (!program)
-        return why_set(why, ERR_UNAVAILABLE, "restic is not installed: apt install restic");
+    const err_t err = restic_program_find(ret_program, why);
+    if (err) return err;
     return fs_make_dirs(arena_printf(r->arena, "%s/" RESTIC_CACHE, r->data_dir), 0700, why);
 }
 
@@ -225,7 +229,7 @@ static err_t start_child(const restic_t *r, const char *const *words, restic_chi
     return err;
 }
 
-// With --json, restic 0.18 prints its last error as JSON. Returns the errors with that as text.
+// With --json, restic prints its last error as JSON. Returns the errors with that as text.
 static const char *unwrap_exit_error(arena_t *arena, const char *errors) {
     const char *line = strstr(errors, "{\"message_type\":\"exit_error\"");
     node_t *json;
@@ -264,7 +268,7 @@ static const char *cause_of(arena_t *arena, const text_t *printed) {
     return reason ? arena_printf(arena, "%s (%s)", first_line(arena, reason), cause) : cause;
 }
 
-// Restic 0.14 prints some errors without their cause, so the file itself is checked.
+// A file that was replaced while restic read it may have another error, and be gone by now.
 static bool lacks_only_deleted_files(arena_t *arena, const text_t *errors) {
     size_t deleted = 0;
     char *rest = arena_strdup(arena, text_str(errors));
@@ -273,8 +277,7 @@ static bool lacks_only_deleted_files(arena_t *arena, const text_t *errors) {
         if (*line != '{' || node_parse_json(arena, line, strlen(line), SIZE_MAX, &error, NULL))
             continue;
         const char *item = node_get_str(error, "item");
-        const bool was_missing =
-            strstr(line, "\"Err\":2}") || strstr(line, ": no such file or directory\"}");
+        const bool was_missing = strstr(line, ": no such file or directory\"}");
         if (item && !was_missing && !fs_is_missing(item)) return false;
         deleted += item != NULL;
     }
@@ -305,10 +308,10 @@ err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *r
         *ret = (restic_result_t){.output = text_str(&child.texts[0]),
                                  .warnings = errors,
                                  .lacks_repository =
-                                     restic_absence_is_definite(r->repository, code, errors)};
+                                     code == EXIT_NO_REPOSITORY || (code && lacks_bucket(errors))};
     if (problem) return why_set(why, ERR_TIMEOUT, "restic %s: %s. %.300s", *words, problem, cause);
     if (strstr(errors, "unable to open cache")) mend_cache(r);
-    if (!code) print_warnings(r, *words, errors);
+    if (!code && !r->hides_warnings) print_warnings(r, *words, errors);
     if (!code) return ERR_OK;
     if (strstr(errors, "invalid lock file"))
         return why_set(why, ERR_IO, "restic %s: a lock cannot be read. If that lasts, type %s",

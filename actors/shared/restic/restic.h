@@ -19,6 +19,7 @@ typedef struct {
     int64_t deadline_ms;             // monotonic; 0: none. With one, restic has the normal priority
     int64_t stall_ms;                // it is killed after so long without progress; 0: five minutes
     bool writes_files;               // so its writes are progress, too
+    bool hides_warnings;             // the caller reads them
     bool has_no_terminal;            // so ssh cannot ask, as in a backup
     const char *unmount_file;        // it is killed when this file appears; may be NULL
     const char *(*check)(void *arg); // it is killed when this returns a reason; may be NULL

@@ -46,6 +46,8 @@ static bool read_snapshot(const node_t *n, restic_snapshot_t *ret) {
             is_own = true;
         else if (has_prefix(tag->text, RESTIC_HISTORY_TAG))
             ret->history = tag->text;
+        else if (has_prefix(tag->text, RESTIC_STATE_TAG))
+            ret->state = tag->text;
         else
             ret->label = tag->text;
     }
@@ -93,8 +95,7 @@ static err_t list(const restic_t *r, const char *option, restic_result_t *ret_re
     }
     qsort(ret->catalogs, ret->catalogs_len, sizeof *ret->catalogs, highest_first);
     qsort(ret->at, ret->len, sizeof *ret->at, newest_first);
-    ret->unread = line_from(r->arena, warnings, "could not load snapshot ");
-    if (!ret->unread) ret->unread = line_from(r->arena, warnings, "Ignoring \"");
+    ret->unread = line_from(r->arena, warnings, "Ignoring \"");
     return ERR_OK;
 }
 
@@ -108,8 +109,6 @@ static bool is_folder_with_snapshots(const restic_t *r) {
            fs_has_content(arena_printf(r->arena, "%s/snapshots", r->repository));
 }
 
-// In 0.14, `restic init` replaces a `config` that it cannot read. No earlier snapshot can be
-// decrypted after that.
 err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret_is_new,
                            why_t *why) {
     restic_result_t result;
@@ -129,7 +128,10 @@ err_t restic_snapshots_try(const restic_t *r, restic_snapshots_t *ret, bool *ret
 err_t restic_snapshots_open(const restic_t *r, restic_snapshots_t *ret, why_t *why) {
     bool is_new;
     const err_t err = restic_snapshots_try(r, ret, &is_new, why);
-    if (err) return err;
+    return err ? err : restic_snapshots_prepare(r, is_new, why);
+}
+
+err_t restic_snapshots_prepare(const restic_t *r, bool is_new, why_t *why) {
     return is_new ? restic_run(r, RESTIC_WORDS("init"), NULL, why) : restic_locks_clear(r, why);
 }
 
@@ -177,35 +179,6 @@ int64_t restic_snapshots_newest_ms(restic_snapshots_t all, const char *claim) {
     return newest ? newest->wall_ms : 0;
 }
 
-const char **restic_snapshots_expired(arena_t *arena, restic_snapshots_t before, const char *host,
-                                      restic_retention_t keep) {
-    const char **ids = ARENA_ARRAY(arena, const char *, before.len + 1), *oldest = NULL;
-    size_t len = 0;
-    int64_t whole = 1;
-    for (const restic_snapshot_t *s = before.at; s < before.at + before.len; s++) {
-        if (!streq(s->host, host) || (s->is_whole && ++whole <= keep.count)) continue;
-        if (s->is_whole && keep.is_default)
-            oldest = s->id;
-        else
-            ids[len++] = s->id;
-    }
-    ids[len] = oldest;
-    return ids;
-}
-
-const char **restic_snapshots_surplus(arena_t *arena, restic_snapshots_t all, const char *host,
-                                      restic_retention_t keep) {
-    const char **ids = ARENA_ARRAY(arena, const char *, all.len + 1);
-    size_t len = 0;
-    int64_t whole = 0, drafts = 0;
-    bool keeps_all = keep.is_default || keep.count < 1;
-    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++) {
-        if (!streq(s->host, host)) continue;
-        if (s->is_whole ? ++whole > keep.count && !keeps_all : ++drafts > 1) ids[len++] = s->id;
-    }
-    return ids;
-}
-
 int64_t restic_snapshots_next_ms(restic_snapshots_t all, int64_t now_ms) {
     for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++)
         if (s->is_whole && s->wall_ms >= now_ms && s->wall_ms <= now_ms + CLOCK_SKEW_MS)
@@ -213,26 +186,23 @@ int64_t restic_snapshots_next_ms(restic_snapshots_t all, int64_t now_ms) {
     return now_ms;
 }
 
-static bool is_finished(const restic_snapshot_t *s, const char *id) {
-    return s->is_whole && has_prefix(s->draft_id, id);
-}
-
-static restic_snapshots_t remove_finished(restic_snapshots_t all, const char *id) {
-    restic_snapshots_t others = {.at = all.at};
+static bool is_finished(restic_snapshots_t all, const char *draft_id) {
     for (size_t i = 0; i < all.len; i++)
-        if (!is_finished(&all.at[i], id)) others.at[others.len++] = all.at[i];
-    return others;
+        if (all.at[i].is_whole && has_prefix(all.at[i].draft_id, draft_id)) return true;
+    return false;
 }
 
-// `restic tag` exits with 0 if it cannot store the snapshot. If it can, the snapshot has a new id.
-err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshots_t *ret_others,
-                              why_t *why) {
+// `restic tag` stores a snapshot with a new id, and deletes the draft. It exits with 0 if either
+// fails. An append-only server keeps the draft, which does no harm, so its warnings are not
+// printed.
+err_t restic_snapshots_finish(const restic_t *r, const char *id, why_t *why) {
     restic_result_t tagged, listed;
     restic_snapshots_t all = {0};
-    err_t err = restic_run(r, RESTIC_WORDS("tag", "--add", WHOLE, id), &tagged, why);
+    restic_t quiet = *r;
+    quiet.hides_warnings = true;
+    err_t err = restic_run(&quiet, RESTIC_WORDS("tag", "--add", WHOLE, id), &tagged, why);
     if (!err) err = list(r, "--no-cache", &listed, &all, why);
-    *ret_others = remove_finished(all, id);
-    if (err || ret_others->len < all.len) return err;
+    if (err || is_finished(all, id)) return err;
     return why_set(why, ERR_IO,
                    "the repository does not show the new copy as " WHOLE
                    ", so the earlier ones stay: %.300s",
@@ -242,22 +212,20 @@ err_t restic_snapshots_finish(const restic_t *r, const char *id, restic_snapshot
 }
 
 err_t restic_snapshots_finish_one_of(const restic_t *r, const char *const *ids, size_t len,
-                                     restic_snapshots_t *ret_others, why_t *why) {
+                                     why_t *why) {
     restic_snapshots_t all;
     const err_t err = restic_snapshots_open(r, &all, why);
     if (err) return err;
     for (const char *const *id = ids; id < ids + len; id++) {
         if (!**id) continue;
-        *ret_others = remove_finished(all, *id);
-        if (ret_others->len < all.len) return ERR_OK;
+        if (is_finished(all, *id)) return ERR_OK;
         for (size_t i = 0; i < all.len; i++)
-            if (has_prefix(all.at[i].id, *id))
-                return restic_snapshots_finish(r, *id, ret_others, why);
+            if (has_prefix(all.at[i].id, *id)) return restic_snapshots_finish(r, *id, why);
     }
     return why_set(why, ERR_NOT_FOUND, "the repository no longer has the new copy");
 }
 
-// `restic forget` exits with 0 if it cannot read or delete a snapshot.
+// `restic forget` exits with 0 if it cannot read a snapshot, and 0.18 also if it cannot delete one.
 static err_t check_forgotten(const restic_t *r, const char *const *ids, const char *warnings,
                              why_t *why) {
     restic_snapshots_t left = {0};
@@ -270,6 +238,12 @@ static err_t check_forgotten(const restic_t *r, const char *const *ids, const ch
     return err;
 }
 
+// These are the words of a REST server, of S3, and of SFTP or a folder.
+static bool is_refusal(const char *warnings) {
+    return strstr(warnings, "403 Forbidden") || strstr(warnings, "Access Denied") ||
+           strstr(warnings, "permission denied");
+}
+
 err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *why) {
     VEC(const char *) words = {0};
     vec_push(&words, "forget");
@@ -278,6 +252,8 @@ err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *
     restic_result_t result = {.warnings = ""};
     err_t err = *ids ? restic_run(r, words.at, &result, why) : ERR_OK;
     vec_done(&words);
+    if (strstr(result.warnings, "unable to remove") && is_refusal(result.warnings))
+        return why_set(why, ERR_FORBIDDEN, "the server refuses to delete");
     if (!err && *result.warnings) err = check_forgotten(r, ids, result.warnings, why);
     // In 0.18, `forget --prune` also deletes the data of a snapshot that it could not delete.
     if (!err && *ids) err = restic_run(r, RESTIC_WORDS("prune"), NULL, why);
@@ -286,65 +262,13 @@ err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *
                : ERR_OK;
 }
 
-// A copy from a wrong clock counts as the newest, and would push out a true one.
-static err_t forget(const restic_t *r, restic_snapshots_t all, restic_retention_t keep,
-                    const char **ids, why_t *why) {
-    char time[TIME_TEXT_MAX];
-    if (keep.count == RESTIC_KEEP_ALL) return ERR_OK;
-    for (const restic_snapshot_t *s = all.at; s < all.at + all.len; s++)
-        if (s->is_whole && s->wall_ms > clock_wall_ms() + CLOCK_SKEW_MS)
-            return why_set(why, ERR_CONFLICT,
-                           "a restore would prefer the copy of %s, which is in the future. Correct "
-                           "the clock, or delete that copy with %s",
-                           rfc3339_of_ms(s->wall_ms, time),
-                           restic_command(r, arena_printf(r->arena, "forget %.8s", s->id)));
-    return restic_snapshots_forget(r, ids, why);
-}
-
-err_t restic_snapshots_prune(const restic_t *r, const char *host, restic_snapshots_t others,
-                             restic_retention_t keep, why_t *why) {
-    return forget(r, others, keep, restic_snapshots_expired(r->arena, others, host, keep), why);
-}
-
-void restic_snapshots_tidy(const restic_t *r, const char *host, restic_snapshots_t all,
-                           restic_retention_t keep) {
-    why_t ignored;
-    (void)!forget(r, all, keep, restic_snapshots_surplus(r->arena, all, host, keep), &ignored);
-}
-
-static err_t find_version(const restic_t *r, const char **ret, why_t *why) {
-    restic_result_t result;
-    const err_t err = restic_run(r, RESTIC_WORDS("version"), &result, why);
-    char *words = arena_strdup(r->arena, result.output);
-    (void)strsep(&words, " ");
-    *ret = or_empty(strsep(&words, " \n"));
-    return err;
-}
-
-static bool has_sparse_option(const char *version) { return strverscmp(version, "0.15.0") >= 0; }
-
-bool restic_snapshots_restores_holes(const restic_t *r) {
-    const char *version;
-    return !find_version(r, &version, &(why_t){}) && has_sparse_option(version);
-}
-
 // Each node has its own labels of SELinux, and may refuse those of another one.
 err_t restic_snapshots_restore(const restic_t *r, const char *id, const char *only, why_t *why) {
-    const char *version;
-    const err_t err = find_version(r, &version, why);
-    if (err) return err;
-    if (strverscmp(version, "0.17.1") < 0)
-        node_step_warn("restic %.20s reports no error if it cannot restore extended attributes, "
-                       "modes or times; 0.17.1 does",
-                       version);
-    // The first NULL ends the words, so the options stand in the order of their versions.
-    const char *sparse = has_sparse_option(version) ? "--sparse" : NULL;
-    const char *labels =
-        strverscmp(version, "0.18.0") < 0 ? NULL : "--exclude-xattr=security.selinux";
     restic_t writer = *r;
     writer.writes_files = true;
     return restic_run(&writer,
                       RESTIC_WORDS("restore", id, "--no-lock", "--verify", "--target", ".",
-                                   "--include", only, sparse, labels),
+                                   "--include", only, "--sparse",
+                                   "--exclude-xattr=security.selinux"),
                       NULL, why);
 }

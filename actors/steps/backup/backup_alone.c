@@ -20,7 +20,6 @@ typedef struct {
 
 static err_t run_on_master(const lone_backup_t *b, const Steps__Step *request,
                            const Steps__Report **ret, why_t *why) {
-    request->backup->is_typed = !request->backup->is_scheduled;
     const node_step_t step = node_step_new(b->client.arena, (step_node_t){0}, request);
     const err_t err = backup_file_step(&step, b->client.vars, why);
     node_step_end(&step, err, why);

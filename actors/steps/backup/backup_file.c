@@ -466,7 +466,7 @@ static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t
     Steps__Access *access = step->report->access = location_access(&location, step->request);
     access->freeze_ms = job->config.freeze_ms;
     access->copies_locally = job->config.copies_locally;
-    catalog_access_for_copy(step, &location, &job->config);
+    catalog_access_for_copy(step, &location);
     return ERR_OK;
 }
 
@@ -493,8 +493,7 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
     const store_ops_t ops = {.vars = *vars, .is_quiet = true};
     backup_job_t job = {.arena = step->arena, .ops = &ops};
     CLEANUP(close_fdp) int lock = -1;
-    job.is_typed = backup_file_load_environment(job.arena, vars, step->request->backup->name) ||
-                   step->request->backup->is_typed;
+    job.is_typed = backup_file_load_environment(job.arena, vars, step->request->backup->name);
     const bool uses_file = action == STEPS__STEP__ACTION__WRITE_BACKUP ||
                            action == STEPS__STEP__ACTION__UPLOAD_BACKUP ||
                            action == STEPS__STEP__ACTION__RUN_HOOK;

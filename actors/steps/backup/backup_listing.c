@@ -10,7 +10,7 @@ static err_t survey(location_catalog_t *c, why_t *why) {
 }
 
 err_t backup_listing_print(const location_t *l, const char *part, why_t *why) {
-    location_catalog_t c = {.location = l, .measures = true};
+    location_catalog_t c = {.location = l, .measures = true, .part = part};
     problems_t problems = {.arena = l->arena};
     text_t out = {.arena = l->arena};
     const err_t err = survey(&c, why);

@@ -1,30 +1,24 @@
 #include "actors/steps/backup/catalog_access.h"
 #include "actors/shared/catalog/catalog_choice.h"
+#include "actors/shared/previous/previous.h"
 #include "actors/steps/backup/location_catalog.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/base/fs.h"
 
-// A folder that this master has may be missing on the volume's node, and the other way round. Only
-// that node can delete the copies in its own folder.
-void catalog_access_for_copy(const node_step_t *step, const location_t *l,
-                             const backup_config_t *config) {
+// A folder that this master has may be missing on the volume's node, and the other way round.
+void catalog_access_for_copy(const node_step_t *step, const location_t *l) {
     const Steps__Backup *backup = step->request->backup;
     const Catalog__Catalog *last = location_catalog_last(l);
     Steps__Access *access = step->report->access;
-    access->keep = RESTIC_KEEP_ALL;
+    access->keep = PREVIOUS_KEEP_ALL;
     CATALOG_EACH(volume, step->request, volumes) {
         const char *name = catalog_name_of(l->arena, volume->folder);
         const Catalog__Repository *r = catalog_repository(last, name);
-        if (r && r->is_elsewhere && !backup->keeps_all) {
-            access->keep = config->keep;
-            REPEATED_ADD(l->arena, access, own_folders, volume->folder);
-        }
         if (r && *r->id && !r->is_elsewhere &&
             !catalog_is_accepted(backup->accepted_losses, backup->n_accepted_losses, name) &&
             (location_is_shared(l) || fs_is_missing(arena_printf(l->arena, "%s/%s", l->url, name))))
             REPEATED_ADD(l->arena, access, known_folders, volume->folder);
     }
-    access->keep_is_default = access->keep != RESTIC_KEEP_ALL && !config->has_keep;
 }
 
 static err_t choose_copy(const node_step_t *step, const location_t *l, Steps__Fetch *fetch,

@@ -4,8 +4,7 @@
 #include "actors/machine/settings/backup_options.h"
 #include "actors/shared/operations/node_step.h"
 
-// Says which repositories must not be created, and in which ones the node deletes old copies.
-void catalog_access_for_copy(const node_step_t *step, const location_t *l,
-                             const backup_config_t *config);
+// Says which repositories must not be created.
+void catalog_access_for_copy(const node_step_t *step, const location_t *l);
 // Chooses the copy that a Restore takes.
 void catalog_access_for_fetch(const node_step_t *step, const location_t *l);

@@ -137,8 +137,7 @@ static err_t record_repository(const catalog_job_t *job, Catalog__Repository *r,
     if (err) return err;
     if (accepts_loss(job->backup, r->name)) catalog_accept_loss(job->catalog.at, r);
     if (outcome && !copied) own.failure = or_empty(outcome->message);
-    if (copied && copied->ownmachine && !job->config->is_clusters_location &&
-        !streq(or_empty(outcome->node), job->step->request->node))
+    if (copied && copied->ownmachine && !streq(or_empty(outcome->node), job->step->request->node))
         own.near_node = outcome->node;
     own.is_torn = copied && copied->torn;
     if (volume) catalog_record(job->arena, r, volume->claim, &own);
@@ -248,6 +247,10 @@ static err_t delete_all_expired(const catalog_job_t *job, why_t *why) {
     CATALOG_EACH(r, job->catalog.at, repositories) {
         why_t cause;
         const err_t err = delete_expired(job, r, &cause);
+        if (err == ERR_FORBIDDEN) { // the owner of an append-only server prunes it
+            node_step_warn("%s", cause.text);
+            break;
+        }
         if (err && !first) first = why_set(why, err, "%s", cause.text);
         if (err == ERR_TIMEOUT) break;
     }

@@ -2,6 +2,7 @@
 #include "actors/machine/backup/backup_age.h"
 #include "actors/machine/backup/backup_folder.h"
 #include "actors/machine/backup/backup_objects.h"
+#include "actors/shared/catalog/catalog_report.h"
 #include "actors/shared/catalog/catalog_verification.h"
 #include "actors/shared/operations/node_step.h"
 #include "actors/shared/restic/restic_examine.h"
@@ -307,7 +308,8 @@ err_t location_catalog_survey_all(location_catalog_t *c, why_t *why) {
     err_t err = ERR_OK;
     location_catalog_read_files(c);
     for (size_t i = 1; !err && i < c->at->n_repositories; i++)
-        if (catalog_is_needed(c->at->repositories[i]))
+        if (catalog_is_needed(c->at->repositories[i]) &&
+            catalog_report_concerns(c->at->repositories[i], c->part))
             err =
                 location_catalog_survey(c, c->at->repositories[i], 0, NULL, open_err ? NULL : why);
     return open_err ? open_err : err;

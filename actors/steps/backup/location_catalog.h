@@ -10,13 +10,14 @@
 #include "actors/shared/restic/restic_snapshots.h"
 #include "actors/shared/status/backup_summary.h"
 
-// The caller sets the first five fields.
+// The caller sets the first six fields.
 typedef struct {
     const location_t *location;
     backup_summary_t summary; // the cluster's, if it was read
     const char *own_backup;   // the name of the running backup, or NULL
     bool needs_catalog;       // one that cannot be read is an error. Otherwise it is a warning
     bool measures;            // the size of each copy is read
+    const char *part; // only the repositories of this namespace or claim are listed; may be NULL
     Catalog__Catalog *at;     // never NULL after location_catalog_open
     restic_snapshots_t files; // the snapshots in LOCATION/cluster
     bool is_behind;           // the cluster has written a later catalog than this one

@@ -139,7 +139,7 @@ err_t location_files_put(const location_t *l, const char *path, location_put_t h
                                RESTIC_WORDS("--stdin", "--stdin-filename", FILE_NAME, "--tag",
                                             history, "--tag", label),
                                &id, why);
-    return err ? err : restic_snapshots_finish(&restic, id, &all, why);
+    return err ? err : restic_snapshots_finish(&restic, id, why);
 }
 
 err_t location_files_list(const location_t *l, catalog_choice_t choice, restic_snapshots_t *ret,

@@ -96,8 +96,9 @@ err_t volume_copier_send(const volume_copier_t *c, copied_volume_t *v, why_t *wh
     const char *history =
         v->history_tag ? arena_printf(c->arena, "--tag=%s", v->history_tag) : time;
     const char *tag = *v->owner ? arena_printf(c->arena, "--tag=%s", v->owner) : time;
+    const char *state = v->state_tag ? arena_printf(c->arena, "--tag=%s", v->state_tag) : time;
     restic.deadline_ms = c->deadline_ms;
     restic.unmount_file = v->unmount_file;
     return restic_snapshots_add(&restic, VOLUME_HOST,
-                                RESTIC_WORDS(VOLUME_STAGE, time, history, tag), &v->id, why);
+                                RESTIC_WORDS(VOLUME_STAGE, time, state, history, tag), &v->id, why);
 }

@@ -7,13 +7,17 @@
 #include "actors/kubelet/volumes/volume_use.h"
 #include "actors/shared/operations/node_step.h"
 #include "actors/shared/restic/restic_snapshots.h"
+#include "actors/steps/volume/volume_stage.h"
 
 typedef struct {
     restic_t restic;
     const char *name, *files, *unmount_file;
     const char *owner;       // "NAMESPACE/CLAIM"
     const char *history_tag; // see copy_history.h; NULL: none
+    const char *state_tag;   // see volume_stage_digest; NULL: none
     const char *id;          // the snapshot's
+    bool is_new;             // its repository is still to be created
+    volume_survey_t survey;
     restic_snapshots_t others;
 } copied_volume_t;
 

@@ -1,7 +1,8 @@
 // volume_copy - copies volumes of this node to their repositories, as they were at one moment.
 //
-//     with a local copy:  volume_copy_local.c
-//     without one:        restic ─► freeze ─► restic again, for the differences ─► thaw
+//     nothing has changed: the last copies count
+//     with a local copy:   volume_copy_local.c
+//     without one:         restic ─► freeze ─► restic again, for the differences ─► thaw
 #include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/replicas/replica_files.h"
 #include "actors/kubelet/volumes/file_sync.h"
@@ -22,6 +23,9 @@
 #include "runtime/io/tree_remove.h"
 #include <fcntl.h>
 #include <unistd.h>
+
+// restic reads about so many zeros in ten minutes.
+constexpr int64_t HOLES_MAX_BYTES = INT64_C(64) << 30;
 
 // ---- preparing ----------------------------------------------------------------------------------
 // A folder that is missing may be on a disk that is not mounted.
@@ -57,9 +61,24 @@ static err_t add_volume(volume_copier_t *c, why_t *why) {
     if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
-    if (!err) err = restic_snapshots_open(&v->restic, &v->others, why);
-    if (!err) err = volume_history_check(c->step, index, v->files, v->others, why);
-    if (!err) v->history_tag = volume_history_advance(c->step, index, v->files, v->others);
+    if (!err) err = restic_snapshots_try(&v->restic, &v->others, &v->is_new, why);
+    return err ? err : volume_history_check(c->step, index, v->files, v->others, why);
+}
+
+static const char *state_tag_of(const volume_copier_t *c, const copied_volume_t *v) {
+    const char *digest = volume_stage_digest(c->arena, &v->survey, v->files);
+    return digest ? arena_printf(c->arena, RESTIC_STATE_TAG "%s", digest) : nullptr;
+}
+
+// The history changes the ctime of the folder, so the state is taken after it.
+static err_t begin_copies(volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    EACH_VOLUME(c, v) {
+        err = restic_snapshots_prepare(&v->restic, v->is_new, why);
+        if (err) break;
+        v->history_tag = volume_history_advance(c->step, (size_t)(v - c->at), v->files, v->others);
+        v->state_tag = state_tag_of(c, v);
+    }
     return err;
 }
 
@@ -165,31 +184,49 @@ static err_t make_drafts(volume_copier_t *c, why_t *why) {
 }
 
 // ---- the step -----------------------------------------------------------------------------------
-static restic_retention_t retention_of(const volume_copier_t *c, const copied_volume_t *v) {
-    const Steps__Access *access = c->step->request->access;
-    const char *folder = c->step->request->volumes[v - c->at]->folder;
-    if (access->n_own_folders && !REPEATED_HAS(access, own_folders, folder))
-        return (restic_retention_t){.count = RESTIC_KEEP_ALL};
-    return (restic_retention_t){.count = access->keep, .is_default = access->keep_is_default};
+static err_t survey_all(volume_copier_t *c, why_t *why) {
+    err_t err = ERR_OK;
+    c->start_wall_ms = clock_wall_ms();
+    flush(c);
+    EACH_VOLUME(c, v) {
+        err = volume_stage_show(v->files, why);
+        if (!err) v->survey = volume_stage_survey(c->start_wall_ms);
+    }
+    (void)!volume_stage_show(nullptr, nullptr);
+    return err;
 }
 
-// All copies must be whole first. Otherwise a failed prune would let a restore mix two backups.
-static err_t prune_all(const volume_copier_t *c, why_t *why) {
-    err_t err = ERR_OK;
-    EACH_VOLUME(c, v)
-    err = restic_snapshots_prune(&v->restic, VOLUME_HOST, v->others, retention_of(c, v), why);
-    return err;
+// Returns the time of the last copies if they are of one moment and have the present files, else 0.
+static int64_t find_equal_copies(const volume_copier_t *c) {
+    int64_t moment_wall_ms = 0;
+    for (const copied_volume_t *v = c->at; v < c->at + c->len; v++) {
+        const restic_snapshot_t *last = restic_snapshots_find(v->others, "", INT64_MAX);
+        const char *state = state_tag_of(c, v);
+        if (!last || !state || v->others.unread || !streq(or_empty(last->state), state) ||
+            !streq(last->label, v->owner) || (moment_wall_ms && moment_wall_ms != last->wall_ms))
+            return 0;
+        moment_wall_ms = last->wall_ms;
+    }
+    return moment_wall_ms;
+}
+
+static bool has_huge_holes(const volume_copier_t *c) {
+    for (size_t i = 0; i < c->len; i++)
+        if (c->at[i].survey.hole_bytes > HOLES_MAX_BYTES) return true;
+    return false;
 }
 
 static err_t copy_all(volume_copier_t *c, why_t *why) {
     Operations__CopyResult *result = NODE_STEP_RESULT(c->step, copy);
-    for (size_t i = 0; i < c->len; i++)
-        restic_snapshots_tidy(&c->at[i].restic, VOLUME_HOST, c->at[i].others,
-                              retention_of(c, &c->at[i]));
-    c->start_wall_ms = clock_wall_ms();
+    result->timemillis = find_equal_copies(c);
+    result->unchanged = result->timemillis;
+    result->deferred = !result->unchanged && c->step->request->may_defer && has_huge_holes(c);
+    if (result->unchanged || result->deferred) return ERR_OK;
+    err_t err = check_not_location(c, why);
+    if (!err) err = begin_copies(c, why);
+    if (err) return err;
     volume_copier_take_moment(c);
-    flush(c);
-    err_t err = make_drafts(c, why);
+    err = make_drafts(c, why);
     (void)!volume_stage_show(NULL, NULL); // a replicated volume cannot move while it is shown
     result->frozenmillis = c->frozen_ms;
     result->torn = c->has_changed;
@@ -199,8 +236,8 @@ static err_t copy_all(volume_copier_t *c, why_t *why) {
         EACH_VOLUME(c, v) result->snapshots[result->n_snapshots++] = v->id;
         return err;
     }
-    EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, &v->others, why);
-    return err ? err : prune_all(c, why);
+    EACH_VOLUME(c, v) err = restic_snapshots_finish(&v->restic, v->id, why);
+    return err;
 }
 
 err_t volume_step_copy(const node_step_t *step, why_t *why) {
@@ -217,7 +254,7 @@ err_t volume_step_copy(const node_step_t *step, why_t *why) {
     c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->node.data));
     while (!err && c.len < len) err = add_volume(&c, why);
     if (!err) err = volume_stage_enter(c.arena, &step->node, why);
-    if (!err) err = check_not_location(&c, why);
+    if (!err) err = survey_all(&c, why);
     if (!err) err = copy_all(&c, why);
     (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);
     return err;
@@ -225,15 +262,11 @@ err_t volume_step_copy(const node_step_t *step, why_t *why) {
 
 err_t volume_step_finish(const node_step_t *step, why_t *why) {
     const Steps__Step *request = step->request;
-    volume_copier_t c = {.step = step,
-                         .at = ARENA_ARRAY(step->arena, copied_volume_t, request->n_volumes + 1)};
     err_t err = ERR_OK;
-    for (; !err && c.len < request->n_volumes; c.len++) {
-        copied_volume_t *v = &c.at[c.len];
-        v->restic = volume_step_restic(step, c.len);
-        v->restic.has_had_copies = true;
-        err = restic_snapshots_finish_one_of(&v->restic, request->drafts, request->n_drafts,
-                                             &v->others, why);
+    for (size_t i = 0; !err && i < request->n_volumes; i++) {
+        restic_t restic = volume_step_restic(step, i);
+        restic.has_had_copies = true;
+        err = restic_snapshots_finish_one_of(&restic, request->drafts, request->n_drafts, why);
     }
-    return err ? err : prune_all(&c, why);
+    return err;
 }

@@ -93,7 +93,7 @@ static err_t choose_lent(local_copy_t *l, copied_volume_t *v, int round, mirror_
 }
 
 static err_t check_fit(const local_copy_t *l, mirror_size_t needed, why_t *why) {
-    const mirror_size_t room = volume_step_room(l->c->step);
+    const mirror_size_t room = volume_step_room_for_copy(l->c->step);
     arena_t *arena = l->c->arena;
     if (needed.inodes && needed.inodes > room.inodes)
         return why_set(why, ERR_DISK_FULL, "the disk cannot spare %lld inodes",

@@ -60,7 +60,7 @@ static const char *watch_room(void *step) {
 }
 
 // A restore that cannot fit would fill the disk, and so empty the trash, before it fails. A
-// snapshot does not say how much of its files are holes. So a restic that leaves holes may try
+// snapshot does not say how much of its files are holes. So restic may try
 // files that are larger than the room, and is watched.
 static err_t check_room(const node_step_t *step, const Steps__Volume *volume, const char *id,
                         restic_t *restic, why_t *why) {
@@ -70,7 +70,7 @@ static err_t check_room(const node_step_t *step, const Steps__Volume *volume, co
     if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data), &disk))
         return ERR_OK;
     const uint64_t room = (uint64_t)disk.f_bavail * disk.f_frsize;
-    if ((uint64_t)needed > room && !volume->bytes && restic_snapshots_restores_holes(restic)) {
+    if ((uint64_t)needed > room && !volume->bytes) {
         needed = find_size(restic, id, "raw-data");
         restic->check = watch_room;
         restic->check_arg = (void *)step;
@@ -99,7 +99,6 @@ static err_t download(const node_step_t *step, const Steps__Volume *volume, cons
         err = why_wrap(why, err, "the files may need a larger claim than they had");
     if (!err && !id && chmod(VOLUME_STAGE, 0777)) err = why_errno(why, errno, "%s", files);
     if (!err && id) volume_history_begin(step->arena, VOLUME_STAGE, all);
-    if (!err) volume_stage_dig_holes();
     if (!err) err = fs_sync_disk(files, why);
     (void)!volume_stage_show(NULL, NULL);
     const char *image_mount = arena_printf(step->arena, "%s/" SIZED_VOLUME_MOUNT, folder);

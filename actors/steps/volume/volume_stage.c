@@ -7,20 +7,22 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/wait.h"
+#include "runtime/format/hex.h"
 #include "runtime/io/tree_remove.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <fts.h>
+#include <gnutls/crypto.h>
 #include <sched.h>
+#include <stdckdint.h>
 #include <sys/file.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
-#include <sys/xattr.h>
 #include <unistd.h>
 
 enum { PROGRESS_MS = 5 * 1000, EXIT_MS = 10 * 1000, POLL_MS = 100, NANOS_PER_MS = 1000 * 1000 };
-enum { NO_LINKS_FLAG = 0x2000, HOLE_MIN_BYTES = 64 << 10 }; // the first is ST_NOSYMFOLLOW
+enum { NO_LINKS_FLAG = 0x2000 }; // ST_NOSYMFOLLOW
 enum { SEARCH_LEVELS_MAX = 8 };
 
 // A step that was killed for its repetition may not have exited yet.
@@ -97,6 +99,8 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 typedef struct {
     int64_t since_wall_ms; // for mark_file and find_change
     bool has_folders;      // they are visited, too
+    bool has_others;       // so are links, pipes and the like
+    void *arg;
     int64_t reported_ms;
     size_t files;
 } stage_walk_t;
@@ -119,9 +123,10 @@ static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), s
     for (const FTSENT *e; !err && (e = fts_read(walk));) {
         state.files += e->fts_info == FTS_F;
         report_progress(&state);
-        int code = e->fts_info == FTS_F || (state.has_folders && e->fts_info == FTS_D)
-                       ? visit(e, &state)
-                       : 0;
+        const bool is_visited = e->fts_info == FTS_F ||
+                                (state.has_folders && e->fts_info == FTS_D) ||
+                                (state.has_others && e->fts_info != FTS_DP);
+        const int code = is_visited ? visit(e, &state) : 0;
         if (code) err = why_errno(why, code, "%s", e->fts_path);
     }
     if (walk) fts_close(walk);
@@ -154,6 +159,58 @@ bool volume_stage_has_changed(int64_t since_wall_ms) {
     return walk_files(find_change, (stage_walk_t){since_wall_ms, .has_folders = true}, NULL);
 }
 
+typedef struct {
+    gnutls_hash_hd_t hash;
+    volume_survey_t *found;
+} survey_walk_t;
+
+static void digest_entry(gnutls_hash_hd_t hash, const char *path, const struct stat *st) {
+    const int64_t facts[] = {(int64_t)st->st_ino, st->st_mode,        st->st_uid,
+                             st->st_gid,          st->st_size,        st->st_mtim.tv_sec,
+                             st->st_mtim.tv_nsec, st->st_ctim.tv_sec, st->st_ctim.tv_nsec};
+    (void)gnutls_hash(hash, path, strlen(path) + 1);
+    (void)gnutls_hash(hash, facts, sizeof facts);
+}
+
+// A file system may keep whole seconds, so a second change may leave a recent ctime as it is.
+static int survey_entry(const FTSENT *entry, stage_walk_t *state) {
+    const survey_walk_t *s = state->arg;
+    const struct stat *st = entry->fts_statp;
+    const bool is_unread = entry->fts_info == FTS_NS || entry->fts_info == FTS_DNR ||
+                           entry->fts_info == FTS_ERR || entry->fts_info == FTS_DC;
+    if (!is_unread && !entry->fts_level) return 0;
+    if (is_unread || st->st_ctime >= state->since_wall_ms / 1000 - 1) s->found->is_still = false;
+    if (is_unread) return 0;
+    digest_entry(s->hash, entry->fts_path, st);
+    if (entry->fts_info == FTS_F && st->st_size > st->st_blocks * S_BLKSIZE &&
+        ckd_add(&s->found->hole_bytes, s->found->hole_bytes,
+                st->st_size - st->st_blocks * S_BLKSIZE))
+        s->found->hole_bytes = INT64_MAX;
+    return 0;
+}
+
+volume_survey_t volume_stage_survey(int64_t flush_wall_ms) {
+    volume_survey_t found = {.is_still = true};
+    survey_walk_t s = {.found = &found};
+    if (gnutls_hash_init(&s.hash, GNUTLS_DIG_SHA256)) return (volume_survey_t){};
+    const stage_walk_t walk = {.since_wall_ms = flush_wall_ms, .has_others = true, .arg = &s};
+    if (walk_files(survey_entry, walk, nullptr)) found.is_still = false;
+    gnutls_hash_deinit(s.hash, found.digest);
+    return found;
+}
+
+const char *volume_stage_digest(arena_t *arena, const volume_survey_t *survey, const char *folder) {
+    uint8_t digest[sizeof survey->digest];
+    gnutls_hash_hd_t hash;
+    struct stat top;
+    if (!survey->is_still || stat(folder, &top) || gnutls_hash_init(&hash, GNUTLS_DIG_SHA256))
+        return nullptr;
+    (void)gnutls_hash(hash, survey->digest, sizeof survey->digest);
+    digest_entry(hash, "", &top);
+    gnutls_hash_deinit(hash, digest);
+    return hex_encode(arena, digest, sizeof digest / 2);
+}
+
 // It calls stat only for folders, so it is much faster than walk_files.
 bool volume_stage_has_folder(const char *suffix) {
     char top[] = VOLUME_STAGE;
@@ -168,25 +225,6 @@ bool volume_stage_has_folder(const char *suffix) {
     if (walk) fts_close(walk);
     return is_found;
 }
-
-static int dig_file(const FTSENT *file, stage_walk_t *state) {
-    static const char zeros[HOLE_MIN_BYTES];
-    static char block[HOLE_MIN_BYTES];
-    const struct stat *st = file->fts_statp;
-    if (st->st_size < HOLE_MIN_BYTES) return 0;
-    CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDWR | O_CLOEXEC);
-    if (fgetxattr(fd, "security.capability", NULL, 0) >= 0) return 0; // a hole would remove it
-    for (off_t at = 0; (at = lseek(fd, at, SEEK_DATA)) >= 0; at += HOLE_MIN_BYTES) {
-        if (pread(fd, block, sizeof block, at) != sizeof block) break;
-        if (!memcmp(block, zeros, sizeof block))
-            (void)fallocate(fd, FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, at, sizeof block);
-        report_progress(state);
-    }
-    (void)futimens(fd, (struct timespec[]){st->st_atim, st->st_mtim});
-    return 0;
-}
-
-void volume_stage_dig_holes(void) { (void)!walk_files(dig_file, (stage_walk_t){0}, NULL); }
 
 static int delete_linked(const FTSENT *file, stage_walk_t *unused) {
     struct stat now; // the walk has read the links of a whole folder in advance

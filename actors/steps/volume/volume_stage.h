@@ -30,9 +30,20 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) MUST_USE;
 // Returns true if a file or folder was changed after that time.
 bool volume_stage_has_changed(int64_t since_wall_ms);
+
+typedef struct {
+    bool is_still;      // all was read, and nothing has changed since shortly before the flush
+    uint8_t digest[32]; // of the names, inodes and times of all below the top
+    int64_t hole_bytes;
+} volume_survey_t;
+
+// Call it after a flush, so that a later write through mmap changes a ctime.
+volume_survey_t volume_stage_survey(int64_t flush_wall_ms);
+// Returns a text that any later change of the volume changes, or NULL if it was not still. It
+// adds the present state of the top, which is `folder`.
+const char *volume_stage_digest(arena_t *arena, const volume_survey_t *survey, const char *folder);
+
 // Returns true if the path of a folder ends with `suffix`. It searches only the upper levels.
 bool volume_stage_has_folder(const char *suffix);
-// Turns long runs of zeros into holes, which restic 0.14 does not restore.
-void volume_stage_dig_holes(void);
 // Deletes names until each file has only one.
 err_t volume_stage_delete_linked(why_t *why) MUST_USE;

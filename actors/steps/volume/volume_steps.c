@@ -1,6 +1,7 @@
 #include "actors/steps/volume/volume_steps.h"
 #include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/pod/plan/pressure.h"
+#include "actors/shared/host/needed_disks.h"
 #include "actors/steps/volume/volume_stage.h"
 #include <sys/statvfs.h>
 
@@ -49,4 +50,19 @@ mirror_size_t volume_step_room(const node_step_t *step) {
                                                    (int64_t)(disk.f_blocks * disk.f_frsize)),
                            .inodes = pressure_spare(&args, SIGNAL_INODES, (int64_t)disk.f_ffree,
                                                     (int64_t)disk.f_files)};
+}
+
+mirror_size_t volume_step_room_for_copy(const node_step_t *step) {
+    CLEANUP(free_charp) char *folder = str_printf("%s" VOLUME_COPIES, step->node.data);
+    const int64_t percent = step->request->image_gc_high_percent;
+    mirror_size_t room = volume_step_room(step);
+    struct statvfs disk;
+    if (!percent || needed_disks_device(folder) != needed_disks_device(step->node.data) ||
+        statvfs(folder, &disk))
+        return room;
+    const int64_t free_at_limit = (int64_t)(disk.f_blocks * disk.f_frsize) / 100 * (100 - percent);
+    const int64_t below_limit = (int64_t)(disk.f_bavail * disk.f_frsize) - free_at_limit;
+    // Above the limit the kubelet has deleted them already.
+    if (below_limit >= 0 && below_limit < room.bytes) room.bytes = below_limit;
+    return room;
 }

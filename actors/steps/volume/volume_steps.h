@@ -19,3 +19,5 @@ volume_target_t volume_step_target(const node_step_t *step);
 // Returns what the step may still take of the volumes' disk. It is negative when the step must
 // stop, which is before the node deletes its trash or evicts pods.
 mirror_size_t volume_step_room(const node_step_t *step);
+// The same for a local copy, which must not push unused images out either.
+mirror_size_t volume_step_room_for_copy(const node_step_t *step);

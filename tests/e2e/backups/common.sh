@@ -1,9 +1,9 @@
 # common - what the labs of backups share. Sourced after lab.sh.
 # shellcheck shell=bash disable=SC2154
 
-# Puts restic into the PATH, with cheap keys in each folder that it creates. RESTIC names another program.
+# Puts restic into the PATH, with cheap keys in each folder that it creates.
 quick_restic() {
-    local real=${RESTIC:-$(command -v restic)}
+    local real; real=$(command -v restic)
     mkdir "$WORK/quick"
     cat > "$WORK/quick/restic" << END
 #!/bin/sh

@@ -6,7 +6,7 @@
 
 Without UPSTREAM it answers by itself, as a REST server of restic for the folder WORK/bucket.
 The file WORK/fault has "NUMBER KIND". Writing it restarts the count in WORK/count, and that request fails.
-WORK/failed then names it.
+WORK/failed then names it. While WORK/append-only exists, only locks can be deleted.
 """
 import http.client
 import json
@@ -80,6 +80,8 @@ class Handler(BaseHTTPRequestHandler):
     def find_answer(self, fault: str, body: bytes) -> Answer:
         if fault.isdigit():
             return int(fault), {}, f"<Error><Code>{S3_CODES[int(fault)]}</Code></Error>".encode()
+        if self.command == "DELETE" and "/locks/" not in self.path and (self.server.work / "append-only").exists():
+            return 403, {}, b""
         if self.server.upstream:
             return ask(self.server.upstream, self.command, self.path, body, dict(self.headers.items()))
         return answer_from_folder(self.server.work / "bucket", self.command, self.path, body, self.headers.get("Range", ""))

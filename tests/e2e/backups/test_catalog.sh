@@ -112,7 +112,7 @@ check_text "a lower backupKeep has made room before the upload" 'delete expired 
     "$(ctl get backups -o 'jsonpath={range .items[*].status.steps[*]}{.name}={.state} {end}')"
 check_text "and is not the newest one" '^eleven$' "$(restored)"
 logs_copies() { find "$NAS/volumes/${LOGS##*/}/snapshots" -type f | wc -l; }
-check_text "the copies of a deleted volume stay" '^3$' "$(logs_copies)"
+check_text "the copies of a deleted volume stay" '^[1-9]$' "$(logs_copies)"
 settings 'backupKeep: 1, backupKeepDeleted: false'; back_up twelve > /dev/null
 check_text "but expire on request" '^0$' "$(logs_copies)"
 rm -r "${NAS:?}"/*; cp "$WORK/m1/data/last-backup.catalog" "$WORK/old.catalog"

@@ -4,14 +4,12 @@
 #   STEP=N [23]   only each N-th request fails, with the next kind of fault. KINDS=all: with each of the five
 #   FIRST=N [1]   the first of them
 #   S3=1          the server is SeaweedFS. Otherwise it is a REST server for a folder
-#   RESTIC=new    restic 0.18 from conda-forge, instead of the installed one
 # shellcheck source=tests/e2e/lab.sh
 . "$(dirname "$0")/../lab.sh"
 # shellcheck source=tests/e2e/backups/common.sh
 . "$here/tests/e2e/backups/common.sh"
-if [ -n "${S3:-}${RESTIC:-}" ]; then
-    tools=$("$here/tests/fetch_cluster_tools" 2>&1) || { skip "SeaweedFS and restic" "$tools"; exit 0; }
-    RESTIC=${RESTIC:+$tools/bin/restic}
+if [ -n "${S3:-}" ]; then
+    tools=$("$here/tests/fetch_cluster_tools" 2>&1) || { skip SeaweedFS "$tools"; exit 0; }
 fi
 quick_restic
 lab_m1_up

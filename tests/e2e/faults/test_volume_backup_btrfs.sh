@@ -25,9 +25,8 @@ await 60 ctl exec -n shop deployment/d -- test -e /a/second
 folder=$volumes/$(volume_of a)
 on w1 sh -ec "btrfs -q subvolume create $folder/inner; echo rows > $folder/inner/table; mv $folder $volumes/.moved; ln -s .moved $folder"
 write_in_place() { on w1 sh -ec 'echo "$1" > "$0"; touch -d 2026-01-01 "$0"; sleep 2' "$folder/vault" "$1"; } # WORD
-# The busy file leaves no room for a second one. restic 0.14 needs room for holes, too.
-hole=$(restic version | grep -q '^restic 0.14' && echo 20M || echo 1G)
-on w1 sh -ec 'cd "$0"; head -c 220M /dev/zero > busy; truncate -s "$1" sparse; echo end >> sparse' "$folder" "$hole"
+# The busy file leaves no room for a second one.
+on w1 sh -ec 'cd "$0"; head -c 220M /dev/zero > busy; truncate -s "$1" sparse; echo end >> sparse' "$folder" 1G
 write_in_place old
 check_text "a local copy takes no room" '^shop/a: copied, frozen for [0-9]+ ms$' "$(t m1 backup | grep ^shop/a)"
 on w1 rm "$folder/busy"; write_in_place new

@@ -17,6 +17,7 @@
 #define OPERATION_CANCELLED "Cancelled"
 #define OPERATION_ABANDONED "Abandoned" // a restore or another tool has brought the object back
 #define OPERATION_RUNNING   "Running"
+#define OPERATION_DEFERRED  "Deferred"  // a volume that a Backup copies after the others
 #define OPERATION_RELEASING "Releasing" // the phase that each ending passes
 
 // The values of `waitingReason`. The first three end by themselves.

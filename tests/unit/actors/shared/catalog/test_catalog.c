@@ -168,8 +168,9 @@ Test(catalog, a_copy_that_a_node_reports_counts_only_if_it_is_listed)
     cr_expect_str_eq(listed(NULL), "b1 incomplete shop/db: the new copy cannot be read back");
     catalog_record(&arena, db(), "shop/db",
                    &(catalog_outcome_t){.backup = "b1", .near_node = "w1"});
-    cr_expect_str_eq(listed(NULL), "b1 unchecked shop/db: only in the folder of w1");
-    cr_expect_str_eq(chosen("b1", INT64_MAX), "none");
+    cr_expect_str_eq(
+        listed(NULL),
+        "b1 incomplete shop/db: only in the folder of w1; mount one share on all nodes");
 }
 
 Test(catalog, a_restore_fails_if_the_backup_of_its_plan_has_expired_since)

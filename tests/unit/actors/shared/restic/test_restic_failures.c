@@ -1,5 +1,5 @@
 // An error of restic is not taken for absence, and its exit code 0 is no proof. A script stands in
-// for restic, and prints the messages of the versions 0.14 and 0.18.
+// for restic, and prints the messages of the versions 0.18 and 0.19.
 #include "actors/shared/restic/restic_snapshots.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -33,7 +33,10 @@ static void put(const char *name, const char *text) {
 static void set_up(void) {
     cr_redirect_stdout();
     scratch_make(dir);
-    put("restic", TEXT("#!/bin/sh\ncd %s; touch $2.ran; [ ! -e $2 ] || . ./$2\n", dir));
+    put("restic",
+        TEXT("#!/bin/sh\n[ $1 != version ] || exec echo restic ${VERSION:-0.18.0} for go\n"
+             "cd %s; touch $2.ran; [ ! -e $2 ] || . ./$2\n",
+             dir));
     cr_assert_eq(setenv("PATH", TEXT("%s:/usr/bin:/bin", dir), 1), 0);
     restic = (restic_t){
         .arena = &arena, .repository = "s3:x", .name = "cluster", .password = "p", .data_dir = dir};
@@ -65,16 +68,8 @@ Test(restic_failures, only_a_definite_not_found_creates_a_repository)
         int code;
         bool creates;
     } rows[] = {
-        {"/none", NO_CONFIG("stat /none/config: no such file or directory"), 1, true},
         {"/none", NO_CONFIG("stat /none/config: input/output error"), 1, false},
-        {"sftp:x", NO_CONFIG("Lstat: file does not exist"), 1, true},
-        {"sftp:x", NO_CONFIG("Lstat: permission denied"), 1, false},
-        {"rest:x", NO_CONFIG("<config/> does not exist"), 1, true},
         {"rest:x", NO_CONFIG("unexpected HTTP response (403): 403 Forbidden"), 1, false},
-        {"rest:x", "Fatal: <config/> does not exist", 1, false},
-        {"s3:x", NO_CONFIG("Stat: The specified key does not exist."), 1, true},
-        {"s3:x", NO_CONFIG("Stat: The specified bucket does not exist"), 1, true},
-        {"s3:x", NO_CONFIG("Stat: Access Denied."), 1, false},
         {"s3:x", NO_CONFIG("open /root/.aws/config: no such file or directory"), 1, false},
         {"s3:x", "Fatal: wrong password or no key found", 1, false},
         {"s3:x", "Fatal: repository does not exist", 10, true},
@@ -87,7 +82,6 @@ Test(restic_failures, only_a_definite_not_found_creates_a_repository)
 Test(restic_failures, a_repository_that_has_had_copies_is_not_created_again)
 {
     restic.has_had_copies = true;
-    cr_expect_not(creates_repository("rest:x", 1, NO_CONFIG("<config/> does not exist")));
     cr_expect_not(creates_repository("s3:x", 10, "Fatal: repository does not exist"));
     cr_expect(strstr(why.text, "has had copies") && strstr(why.text, "--accept-loss"), "%s",
               why.text);
@@ -102,13 +96,9 @@ Test(restic_failures, a_list_that_has_failed_is_not_an_empty_one)
 
 Test(restic_failures, a_restore_passes_over_an_unreadable_copy_only_with_a_time)
 {
-    static const char *const warnings[] = {"could not load snapshot def: 403 Forbidden",
-                                           "Ignoring \"def\": failed to load snapshot def: 403"};
-    for (size_t i = 0; i < LENGTH_OF(warnings); i++) {
-        answer("snapshots", 0, "[" OLD "]", warnings[i]);
-        cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
-        cr_expect_eq(restic_snapshots_check_read(all, &why), ERR_IO);
-    }
+    answer("snapshots", 0, "[" OLD "]", "Ignoring \"def\": failed to load snapshot def: 403");
+    cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
+    cr_expect_eq(restic_snapshots_check_read(all, &why), ERR_IO);
     answer("snapshots", 0, "[" OLD "]", "subprocess ssh: Welcome");
     cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
     cr_expect_eq(restic_snapshots_check_read(all, &why), ERR_OK);
@@ -145,26 +135,23 @@ Test(restic_failures, a_copy_is_whole_only_if_the_repository_shows_that)
 {
     answer("tag", 0, "", "Save returned error, retrying\nunable to modify the tags: 503");
     answer("snapshots", 0, "[" OLD "," DRAFT "]", "");
-    cr_expect_eq(restic_snapshots_finish(&restic, "abc", &all, &why), ERR_IO);
+    cr_expect_eq(restic_snapshots_finish(&restic, "abc", &why), ERR_IO);
     cr_expect(strstr(why.text, "unable to modify the tags: 503"), "%s", why.text);
     answer("snapshots", 0, "[" OLD "," TAGGED "]", "");
-    cr_assert_eq(restic_snapshots_finish(&restic, "abc", &all, &why), ERR_OK);
-    cr_assert_eq(all.len, 1);
-    cr_expect_str_eq(all.at->id, "01d");
+    cr_assert_eq(restic_snapshots_finish(&restic, "abc", &why), ERR_OK);
 }
 
 Test(restic_failures, a_snapshot_that_is_not_forgotten_is_an_error)
 {
-    const restic_retention_t keep = {.count = 1};
     put("forget", "echo unable to remove 01d >&2; [ $3 != --prune ] || touch prune.ran");
     answer("snapshots", 0, "[" OLD "]", "");
     cr_assert_eq(restic_snapshots_list(&restic, &all, &why), ERR_OK);
-    cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_IO);
+    cr_expect_eq(restic_snapshots_forget(&restic, RESTIC_WORDS("01d"), &why), ERR_IO);
     cr_expect(strstr(why.text, "unable to remove"), "%s", why.text);
     cr_expect(strstr(why.text, "`sudo troupe backup --restic cluster -- check`"), "%s", why.text);
     cr_expect(fs_is_missing(TEXT("%s/prune.ran", dir)), "its data must stay, too");
     answer("snapshots", 0, "[" TAGGED "]", "");
-    cr_expect_eq(restic_snapshots_prune(&restic, "h", all, keep, &why), ERR_OK);
+    cr_expect_eq(restic_snapshots_forget(&restic, RESTIC_WORDS("01d"), &why), ERR_OK);
     cr_expect_not(fs_is_missing(TEXT("%s/prune.ran", dir)));
 }
 
@@ -172,11 +159,9 @@ Test(restic_failures, a_draft_is_finished_by_a_later_step_that_can_be_repeated)
 {
     static const char *const ids[] = {"", "fff", "abc"};
     put("snapshots", "[ -e tag.ran ] && echo '[" OLD "," TAGGED "]' || echo '[" OLD "," DRAFT "]'");
-    cr_expect_eq(restic_snapshots_finish_one_of(&restic, ids, 2, &all, &why), ERR_NOT_FOUND);
+    cr_expect_eq(restic_snapshots_finish_one_of(&restic, ids, 2, &why), ERR_NOT_FOUND);
     for (int round = 0; round < 2; round++) {
-        cr_assert_eq(restic_snapshots_finish_one_of(&restic, ids, 3, &all, &why), ERR_OK, "%s",
-                     why.text);
-        cr_expect(all.len == 1 && streq(all.at->id, "01d"));
+        cr_assert_eq(restic_snapshots_finish_one_of(&restic, ids, 3, &why), ERR_OK, "%s", why.text);
         answer("tag", 1, "", "no such snapshot");
     }
 }
@@ -271,39 +256,22 @@ Test(restic_failures, a_lock_of_this_host_counts_only_while_its_process_is_resti
     cr_expect(fs_is_missing(TEXT("%s/unlock.ran", dir)));
 }
 
-Test(restic_failures, a_restore_says_if_its_restic_hides_errors)
+Test(restic_failures, a_restic_before_0_18_is_not_run)
 {
-    static const struct {
-        const char *version;
-        bool omits_labels;
-    } rows[] = {
-        {"0.9.6", false}, {"0.17.0", false}, {"0.17.1", false}, {"0.18.0", true}, {"1.0.0", true}};
-    for (size_t i = 0; i < LENGTH_OF(rows); i++) {
-        answer("version", 0, TEXT("restic %s compiled with go1.25.1", rows[i].version), "");
-        put("restore",
-            TEXT("echo $* | grep -c xattr=security.selinux | grep %d", rows[i].omits_labels));
-        cr_expect_eq(restic_snapshots_restore(&restic, "a", "/d", &why), ERR_OK, "row %zu", i);
-    }
-#define HIDES \
-    " reports no error if it cannot restore extended attributes, modes or times; 0.17.1 does\n"
-    cr_expect_stdout_eq_str("# restic 0.9.6" HIDES "# restic 0.17.0" HIDES);
-}
-
-Test(restic_failures, a_restore_leaves_holes_if_its_restic_can)
-{
-    static const char *const versions[] = {"0.14.0", "0.15.0", "0.18.1"};
+    static const char *const versions[] = {"0.9.6", "0.14.0", "0.17.3"};
+    restic.repository = TEXT("%s/none", dir);
     for (size_t i = 0; i < LENGTH_OF(versions); i++) {
-        answer("version", 0, TEXT("restic %s compiled with go1.25.1", versions[i]), "");
-        put("restore", TEXT("echo $* | grep -c -e --sparse | grep %d", i > 0));
-        cr_expect_eq(restic_snapshots_restore(&restic, "a", "/d", &why), ERR_OK, "%s", versions[i]);
-        cr_expect_eq(restic_snapshots_restores_holes(&restic), i > 0);
+        cr_assert_eq(setenv("VERSION", versions[i], true), 0);
+        const err_t err = restic_run(&restic, RESTIC_WORDS("snapshots"), NULL, &why);
+        // After scripts/up, the build has one of its own.
+        cr_expect(err == ERR_IO || strstr(why.text, "need restic 0.18"), "%s", why.text);
+        cr_expect(fs_is_missing(TEXT("%s/snapshots.ran", dir)));
     }
 }
 
 // restic is checked every 5 s, and reads nothing between the first two checks.
 static err_t restore_while(const char *work) {
     restic.stall_ms = 1;
-    answer("version", 0, "restic 0.18.1", "");
     put("restore", TEXT("exec perl -e 'open F, q(>/dev/null); for (0..10) { %s; sleep 1 }'", work));
     return restic_snapshots_restore(&restic, "a", "/d", &why);
 }
@@ -319,8 +287,7 @@ Test(restic_failures, a_file_that_was_deleted_and_made_anew_counts_as_deleted)
     static const struct {
         const char *error;
         err_t err;
-    } rows[] = {{"{\"Op\":\"lstat\",\"Err\":2}", ERR_NOT_FOUND},
-                {"{\"message\":\"lstat a: no such file or directory\"}", ERR_NOT_FOUND},
+    } rows[] = {{"{\"message\":\"lstat a: no such file or directory\"}", ERR_NOT_FOUND},
                 {"{\"message\":\"read a: input/output error\"}", ERR_IO}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         answer("backup", 3, "", TEXT("{\"error\":%s,\"item\":\"%s\"}", rows[i].error, dir));

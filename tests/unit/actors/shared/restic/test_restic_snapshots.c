@@ -1,59 +1,7 @@
-// Which snapshots are forgotten when a new one has become whole.
+// Which snapshot a restore takes, and which time a new one gets.
 #include "actors/shared/restic/restic_snapshots.h"
 #include "runtime/base/text.h"
 #include "support/leaks.h"
-
-static void expect_expired(restic_retention_t keep, const char *wanted) {
-    restic_snapshot_t all[] = {{.id = "draft", .host = "a"},
-                               {.id = "3", .host = "a", .is_whole = true},
-                               {.id = "other", .host = "b", .is_whole = true},
-                               {.id = "other-draft", .host = "b"},
-                               {.id = "2", .host = "a", .is_whole = true},
-                               {.id = "1", .host = "a", .is_whole = true}};
-    arena_t arena = {0};
-    text_t ids = {.arena = &arena};
-    const restic_snapshots_t before = {.at = all, .len = LENGTH_OF(all)};
-    for (const char **at = restic_snapshots_expired(&arena, before, "a", keep); *at; at++)
-        text_addf(&ids, "%s ", *at);
-    cr_expect_str_eq(text_str(&ids), wanted);
-    arena_done(&arena);
-    ASSERT_NO_LEAKS();
-}
-
-Test(restic_snapshots, drafts_and_the_oldest_of_the_same_host_go)
-{
-    expect_expired((restic_retention_t){.count = 4}, "draft ");
-    expect_expired((restic_retention_t){.count = 2}, "draft 2 1 ");
-    expect_expired((restic_retention_t){.count = 1}, "draft 3 2 1 ");
-}
-
-static void expect_surplus(restic_retention_t keep, const char *wanted) {
-    restic_snapshot_t all[] = {{.id = "other-draft", .host = "b"},
-                               {.id = "last-draft", .host = "a"},
-                               {.id = "draft", .host = "a"},
-                               {.id = "other", .host = "b", .is_whole = true},
-                               {.id = "2", .host = "a", .is_whole = true},
-                               {.id = "1", .host = "a", .is_whole = true}};
-    arena_t arena = {0};
-    text_t ids = {.arena = &arena};
-    const restic_snapshots_t before = {.at = all, .len = LENGTH_OF(all)};
-    for (const char **at = restic_snapshots_surplus(&arena, before, "a", keep); *at; at++)
-        text_addf(&ids, "%s ", *at);
-    cr_expect_str_eq(text_str(&ids), wanted);
-    arena_done(&arena);
-    ASSERT_NO_LEAKS();
-}
-
-Test(restic_snapshots, before_a_copy_the_last_draft_and_all_that_are_wanted_stay)
-{
-    expect_surplus((restic_retention_t){.count = 2}, "draft ");
-    expect_surplus((restic_retention_t){.count = 1}, "draft 1 ");
-    expect_surplus((restic_retention_t){0}, "draft ");
-    expect_surplus((restic_retention_t){.count = 1, .is_default = true}, "draft ");
-}
-
-Test(restic_snapshots, without_a_setting_only_one_goes)
-{ expect_expired((restic_retention_t){.count = 2, .is_default = true}, "draft 1 "); }
 
 Test(restic_snapshots, a_claim_gets_no_copy_of_another_claim)
 {
