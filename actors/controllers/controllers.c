@@ -44,6 +44,7 @@ const controller_def_t *const controller_rows[] = {
     &disruption_controller,    // how many pods may be evicted
     &autoscaler_controller,    // numbers of pods by their load
     &operations_controller,    // backups and moves of volumes
+    &backup_policy_controller, // when backups are made
     &machines_controller,      // members of the store
     &members_controller,       // events: the store's leader, missing members
     &pauses_controller,        // longer timeouts for machines that pause

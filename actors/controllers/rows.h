@@ -43,6 +43,7 @@ extern const controller_def_t resourcequota_controller;
 extern const controller_def_t disruption_controller;
 extern const controller_def_t autoscaler_controller;
 extern const controller_def_t operations_controller;
+extern const controller_def_t backup_policy_controller;
 extern const controller_def_t machines_controller;
 extern const controller_def_t members_controller;
 extern const controller_def_t pauses_controller;

@@ -1,5 +1,6 @@
 #include "actors/apiserver/admission/bound_policy.h"
 #include "actors/shared/operations/command_lease.h"
+#include "actors/shared/volumes/local_volume.h"
 #include "runtime/api/codec/codec.h"
 #include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/selector.h"
@@ -59,12 +60,31 @@ static bool is_progress_of_operation(const deciding_t *d) {
            identity_is_role(&d->r->who, "controllers");
 }
 
+static ProtobufCMessage *without_backup_notes(arena_t *arena, const ProtobufCMessage *volume) {
+    Core__PersistentVolume *rest = msg_dup(arena, volume);
+    Meta__ObjectMeta *meta = rest->metadata;
+    const size_t len = meta->n_annotations;
+    meta->n_annotations = meta->n_managedfields = 0;
+    for (size_t i = 0; i < len; i++)
+        if (!has_prefix(or_empty(meta->annotations[i]->key), BACKUP_OPT_OUT_KEY))
+            meta->annotations[meta->n_annotations++] = meta->annotations[i];
+    return &rest->base;
+}
+
+// A backup notes its outcome on each volume, also while the pod of a webhook is down.
+static bool is_note_of_backup(const deciding_t *d) {
+    return d->r->stored == &persistentvolume_kind && d->old && d->obj &&
+           identity_is_role(&d->r->who, "controllers") &&
+           msg_equal(without_backup_notes(d->arena, d->old),
+                     without_backup_notes(d->arena, d->obj));
+}
+
 bool policy_is_exempt(const deciding_t *d) {
     const kind_t *k = d->r->stored;
     return k == &validatingadmissionpolicy_kind || k == &validatingadmissionpolicybinding_kind ||
            k == &mutatingadmissionpolicy_kind || k == &mutatingadmissionpolicybinding_kind ||
            change_is_internal(d) || d->r->is_first || is_lease_of_command(d) ||
-           is_progress_of_operation(d) ||
+           is_progress_of_operation(d) || is_note_of_backup(d) ||
            ((k == &service_kind || k == &endpoints_kind) && identity_is_role(&d->r->who, "dns"));
 }
 

@@ -1,6 +1,7 @@
 #include "actors/machine/backup/backup_config.h"
 #include "actors/machine/backup/backup_set_up.h"
 #include "actors/machine/settings/setting_table.h"
+#include "runtime/base/str_list.h"
 #include "runtime/io/config_tree.h"
 
 const role_t backup_role = {.role = "backup",
@@ -12,6 +13,11 @@ const role_t backup_role = {.role = "backup",
 const role_t *role_or_backup(const char *name) {
     if (!name) return NULL;
     return streq(name, backup_role.role) ? &backup_role : role_find(name);
+}
+
+bool backup_config_is_of_set_up(const char *option) {
+    static const char *const of_machine[] = {"dir", "hook", "location"};
+    return !str_list_has(of_machine, LENGTH_OF(of_machine), option);
 }
 
 static err_t refuse(const role_sources_t *sources, const char *option, const char *rule,
@@ -26,11 +32,24 @@ static const char *file_of(const role_sources_t *sources, const char *option) {
     return at.node ? at.file : NULL;
 }
 
+// The set-up has each value as a text, or as a list of texts.
+static const node_t *options_of_machine(arena_t *arena, const role_sources_t *sources) {
+    node_t *all = node_new(arena, NODE_MAP);
+    for (const config_field_t *f = backup_options; f->key; f++) {
+        const node_t *value = role_place(sources, f->key).node;
+        if (!value || value->type == NODE_NULL || !backup_config_is_of_set_up(f->key)) continue;
+        node_put(arena, all, f->key,
+                 value->type == NODE_LIST ? node_dup(arena, value) : node_str(arena, value->text));
+    }
+    return all;
+}
+
 static err_t read_sources(arena_t *arena, const topology_vars_t *vars, backup_config_t *c,
                           role_sources_t *sources, why_t *why) {
     err_t err = role_read(&backup_role, vars, arena, c, sources, why);
     if (err) return err;
     const node_t *recipients = role_place(sources, "recipients").node;
+    c->of_machine = options_of_machine(arena, sources);
     c->has_own_file = sources->in_file;
     c->has_interval = c->has_own_file || file_of(sources, "interval");
     c->has_keep = file_of(sources, "keep");
@@ -68,13 +87,14 @@ static node_t *options_from_set_up(arena_t *arena, const role_sources_t *sources
 }
 
 // A flag was typed for the set-up's value. It says nothing about one that this master has itself.
+// Without `sources` that is not considered.
 static node_t *typed_options(arena_t *arena, const role_sources_t *sources,
                              const backup_set_up_t *set_up) {
     node_t *typed = node_new(arena, NODE_MAP);
     for (const setting_t *s = setting_table; s->key; s++) {
         const char *number = s->flag ? node_get_str(set_up->typed, s->flag) : NULL;
         if (number && role_or_backup(s->role) == &backup_role &&
-            !role_place(sources, setting_option(s)).node)
+            !(sources && role_place(sources, setting_option(s)).node))
             node_put(arena, typed, setting_option(s), node_str(arena, number));
     }
     return typed;
@@ -93,6 +113,8 @@ static err_t add_set_up(arena_t *arena, const topology_vars_t *vars, const role_
         streq(backup_env_address(arena, or_empty(c->location)), set_up.env.location);
     const node_t *taken = c->of_cluster = options_from_set_up(arena, sources, c, &set_up);
     c->typed_options = typed_options(arena, sources, &set_up);
+    c->typed_for_cluster = typed_options(arena, nullptr, &set_up);
+    c->is_adopted = set_up.adopted_from;
     c->has_interval |= node_get(taken, "interval") != NULL;
     c->has_keep |= node_get(taken, "keep") != NULL;
     if (node_get(taken, "location")) c->location_file = file;

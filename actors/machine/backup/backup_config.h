@@ -20,5 +20,6 @@ err_t backup_config_read_own(arena_t *arena, const topology_vars_t *vars, backup
 // Returns the options of the retention in which `config` differs from `other`, as a map of texts.
 const node_t *backup_config_retention(arena_t *arena, const backup_config_t *config,
                                       const backup_config_t *other);
+bool backup_config_is_of_set_up(const char *option); // the others are a master's own
 // Returns false for a recipient that is cut off, or whose checksum is wrong.
 bool backup_config_is_whole_key(const char *recipient);

@@ -84,6 +84,11 @@ static uint64_t cluster_of(const char *path, const char *label) {
     return id;
 }
 
+void backup_delete(const char *path) {
+    CLEANUP(free_charp) char *label = label_path(path);
+    if (!unlink(path)) (void)unlink(label);
+}
+
 void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_t *config,
                    const char *newest) {
     VEC(const char *) paths = {0};
@@ -94,10 +99,8 @@ void backup_retain(backup_list_t all, const lineage_t *own, const backup_config_
     }
     size_t keep = (size_t)config->keep;
     if (!config->has_keep && paths.len > keep) keep = paths.len - 1;
-    for (size_t i = keep; i < paths.len; i++) {
-        CLEANUP(free_charp) char *label = label_path(paths.at[i]);
-        if (!streq(paths.at[i], newest) && !unlink(paths.at[i])) (void)unlink(label);
-    }
+    for (size_t i = keep; i < paths.len; i++)
+        if (!streq(paths.at[i], newest)) backup_delete(paths.at[i]);
     vec_done(&paths);
 }
 
@@ -154,14 +157,4 @@ const char *backup_find_damage(const topology_vars_t *vars, const char *last) {
     const int64_t sum = fs_number_after(size_file, "\nsum ");
     const bool can_compare = sum && st.st_size <= COMPARED_MAX_BYTES && !access(last, R_OK);
     return can_compare && checksum_of(last) != sum ? "is damaged" : NULL;
-}
-
-int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms) {
-    int64_t age_ms = now_wall_ms - last_wall_ms;
-    return last_wall_ms && age_ms >= 0 && age_ms < interval_ms ? interval_ms - age_ms : 0;
-}
-
-bool backup_is_overdue(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms) {
-    enum { GRACE_MS = 3600 * 1000 };
-    return last_wall_ms && interval_ms && now_wall_ms - last_wall_ms > interval_ms + GRACE_MS;
 }

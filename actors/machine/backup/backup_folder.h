@@ -1,4 +1,4 @@
-// backup_folder - the names of scheduled backups, which of them stay, and when the next one is due.
+// backup_folder - the names of scheduled backups, and which of them stay.
 //
 // A name is troupe-NODE-YYYYMMDDThhmmssZ.backup, with .age behind it if the file is encrypted.
 // Several masters may share a folder: each counts only its own files. An encrypted file does not
@@ -8,8 +8,11 @@
 #include "actors/shared/host/run_reports.h"
 #include "store/lineage.h"
 
-// This file of the data folder exists until the hook and the location have the last backup.
+// This file of the data folder exists until the hook has the last backup.
 #define BACKUP_HOOK_DUE        "last-backup.hook-due"
+// This one names a scheduled file that has not reached the repository. The next attempt replaces
+// it.
+#define BACKUP_UNSENT          "last-backup.unsent"
 // This one names the location in which this master has last found or created the repository.
 #define BACKUP_LOCATION_USED   "last-backup.location"
 #define BACKUP_CATALOG_FILE    "last-backup.catalog" // see location_catalog.h
@@ -37,6 +40,7 @@ bool backup_is_listed_name(const char *name);
 backup_list_t backup_list(arena_t *arena, const char *dir, const char *node, int64_t now_wall_ms);
 // Writes the hidden file of an encrypted backup.
 err_t backup_label(const char *path, uint64_t cluster_id, why_t *why) MUST_USE;
+void backup_delete(const char *path); // with that file
 // Deletes all but the first `keep` backups of the cluster `own` and of those that it replaces.
 // `newest` stays in any case. So does a backup of another cluster, or of one that is not known.
 // Without `keep` only the oldest one goes: a lost file may have had a higher number.
@@ -53,7 +57,3 @@ err_t backup_set_last(const topology_vars_t *vars, const char *path, why_t *why)
 // Returns how the last backup differs from what was written, or NULL. Above 256 MiB it compares
 // only the size, because a person waits.
 const char *backup_find_damage(const topology_vars_t *vars, const char *last);
-// Returns the time until the next backup; 0: it is due.
-int64_t backup_due_in_ms(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms);
-// Returns whether a backup that was due has not come for an hour.
-bool backup_is_overdue(int64_t last_wall_ms, int64_t interval_ms, int64_t now_wall_ms);

@@ -2,48 +2,48 @@
 #include "actors/machine/admin/admin_api.h"
 #include "actors/machine/backup/backup_config.h"
 #include "runtime/base/fs.h"
+#include <unistd.h>
 
-#define HOLD_NAMESPACE "kube-system"
-#define HOLD_NAME      "troupe-backups-held"
+#define HANDED_OVER "the BackupPolicy decides\n" // a restore leaves the file empty
 
-enum { CONNECT_MS = 60 * 1000 };
-
-bool backup_hold_is_here(arena_t *arena, const topology_vars_t *vars) {
-    return !fs_is_missing(arena_printf(arena, "%s/" BACKUP_HOLD_FILE, vars->data));
+static const char *hold_file(arena_t *arena, const topology_vars_t *vars) {
+    return arena_printf(arena, "%s/" BACKUP_HOLD_FILE, vars->data);
 }
 
-static bool may_have_set_up(arena_t *arena, const topology_vars_t *vars) {
+err_t backup_hold_read_policy(arena_t *arena, const topology_vars_t *vars,
+                              const Operations__BackupPolicy **ret, why_t *why) {
+    CLEANUP(client_destroy) client_t *client = nullptr;
     backup_config_t config;
-    return backup_config_read(arena, vars, &config, NULL) || config.has_set_up;
-}
-
-err_t backup_hold_share(arena_t *arena, const topology_vars_t *vars, why_t *why) {
-    CLEANUP(client_destroy) client_t *client = NULL;
-    if (!backup_hold_is_here(arena, vars) || !may_have_set_up(arena, vars)) return ERR_OK;
-    const err_t err = admin_connect(vars, CONNECT_MS, &client, why);
-    return err ? err
-               : admin_apply(
-                     client, arena,
-                     "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: " HOLD_NAMESPACE
-                     ", name: " HOLD_NAME "}}",
-                     why);
-}
-
-err_t backup_hold_check(arena_t *arena, const topology_vars_t *vars, why_t *why) {
-    CLEANUP(client_destroy) client_t *client = NULL;
-    void *hold;
-    if (backup_hold_is_here(arena, vars))
-        return why_set(why, ERR_CONFLICT, "this machine was restored. " BACKUP_HOLD_ADVICE);
-    if (!may_have_set_up(arena, vars)) return ERR_OK;
+    void *policy = nullptr;
+    *ret = nullptr;
+    if (!backup_config_read(arena, vars, &config, nullptr) && !config.has_set_up) return ERR_OK;
     err_t err = admin_connect(vars, 0, &client, why);
     if (err) return err;
-    err = admin_get(client, arena, &configmap_kind, HOLD_NAMESPACE, HOLD_NAME, &hold, why);
-    if (!err) return why_set(why, ERR_CONFLICT, "this cluster was restored. " BACKUP_HOLD_ADVICE);
+    err = admin_get(client, arena, &backuppolicy_kind, "", BACKUP_POLICY_NAME, &policy, why);
+    if (!err) *ret = policy;
     return err == ERR_NOT_FOUND ? ERR_OK : err;
 }
 
-void backup_hold_end_shared(arena_t *arena, const topology_vars_t *vars) {
-    CLEANUP(client_destroy) client_t *client = NULL;
-    if (may_have_set_up(arena, vars) && !admin_connect(vars, 0, &client, NULL))
-        (void)!admin_delete(client, arena, &configmap_kind, HOLD_NAMESPACE, HOLD_NAME, NULL);
+bool backup_hold_is_here(arena_t *arena, const topology_vars_t *vars,
+                         const Operations__BackupPolicy *policy) {
+    char text[sizeof HANDED_OVER] = "";
+    const char *path = hold_file(arena, vars);
+    if (fs_is_missing(path)) return false;
+    return !(policy && fs_read_start(path, text, sizeof text) && *text);
+}
+
+err_t backup_hold_hand_over(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    return fs_replace(hold_file(arena, vars), HANDED_OVER, strlen(HANDED_OVER), 0600, why);
+}
+
+void backup_hold_remove(arena_t *arena, const topology_vars_t *vars) {
+    (void)unlink(hold_file(arena, vars));
+}
+
+err_t backup_hold_check(arena_t *arena, const topology_vars_t *vars, why_t *why) {
+    const Operations__BackupPolicy *policy;
+    const err_t err = backup_hold_read_policy(arena, vars, &policy, why);
+    if (backup_hold_is_here(arena, vars, policy) || backup_policy_is_held(policy))
+        return why_set(why, ERR_CONFLICT, "this cluster was restored. " BACKUP_HOLD_ADVICE);
+    return err;
 }

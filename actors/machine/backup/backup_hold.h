@@ -1,18 +1,24 @@
 // backup_hold - keeps a restored cluster from sending backups until a person types one.
 //
-// That cluster may be a trial, whose backups would replace those of the real one. The restored
-// master has a file, which also protects a shared folder of backups. Masters that join get the
-// location with the keyring, so the cluster has a ConfigMap for them.
+// That cluster may be a trial, whose backups would replace those of the real one. The restore
+// leaves a file on its master, which holds from before the first start. That master then suspends
+// the BackupPolicy, which holds for all masters, and from then on decides for this one, too.
 #pragma once
-#include "actors/machine/topology/topology.h"
+#include "actors/machine/topology/vars.h"
+#include "runtime/api/helpers/troupe/backup_policy.h"
 
 #define BACKUP_HOLD_FILE   "last-backup.location-held" // in the data folder
 #define BACKUP_HOLD_ADVICE "Unless this cluster is a trial, type: sudo troupe backup"
 
-bool backup_hold_is_here(arena_t *arena, const topology_vars_t *vars);
-// Extends this master's hold to the cluster, if that has a set-up.
-err_t backup_hold_share(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
-// Fails with the advice while either holds, and if the cluster cannot be asked.
-err_t backup_hold_check(arena_t *arena, const topology_vars_t *vars, why_t *why) MUST_USE;
-// Ends that of the cluster. Call it before the objects are saved, so that no backup has it.
-void backup_hold_end_shared(arena_t *arena, const topology_vars_t *vars);
+// Returns the cluster's policy in the arena, or NULL after a definite "not found".
+[[nodiscard]] err_t backup_hold_read_policy(arena_t *arena, const topology_vars_t *vars,
+                                            const Operations__BackupPolicy **ret, why_t *why);
+// Returns true while this master has the file, and no policy has taken it over. `policy` may be
+// NULL.
+bool backup_hold_is_here(arena_t *arena, const topology_vars_t *vars,
+                         const Operations__BackupPolicy *policy);
+// Call it when the policy is suspended.
+[[nodiscard]] err_t backup_hold_hand_over(arena_t *arena, const topology_vars_t *vars, why_t *why);
+void backup_hold_remove(arena_t *arena, const topology_vars_t *vars); // the file
+// ERR_CONFLICT with the advice while either holds. It also fails if the cluster cannot be asked.
+[[nodiscard]] err_t backup_hold_check(arena_t *arena, const topology_vars_t *vars, why_t *why);

@@ -148,7 +148,7 @@ static void add_object(manifest_sync_t *s, const char *file, const manifest_t *m
     if (!*item.name || !*item.plural)
         add_problem(s, arena_printf(s->arena, "%s:%d: this %s has no name, or cannot be stored",
                                     file, m->line, m->kind->name));
-    else if (streq(item.group, OPERATION_GROUP))
+    else if (streq(item.group, OPERATION_GROUP) && !streq(item.plural, backuppolicy_kind.plural))
         add_problem(s, arena_printf(s->arena,
                                     "%s:%d: this %s would run again whenever it is missing; create "
                                     "it with `troupectl apply`",

@@ -1,10 +1,9 @@
 // backup_options - defines the options of backup.yaml. backup_config.h reads them.
 #pragma once
+#include "actors/shared/operations/backup_schedule.h"
 #include "runtime/io/config.h"
 
 #define BACKUP_FOLDER "backups" // below the data folder, unless `dir` is set
-
-enum { BACKUP_ANY_HOUR = -1 };
 
 typedef struct {
     int64_t interval_ms; // 0: no scheduled backups
@@ -19,16 +18,22 @@ typedef struct {
     int64_t set_up_number; // see backup_set_up.h
     // Maps options that a person has typed for the set-up to its number at that time; may be NULL.
     const struct node *typed_options;
-    bool has_own_file; // backup.yaml exists
-    bool has_interval; // backup.yaml exists, or a setting gives the option
-    bool has_keep;     // a file gives the option. Otherwise that file may be lost
-    bool is_cut;       // a file has `recipients:` without a value, as a half-written file can
+    const struct node *typed_for_cluster; // the same, also for options that this master has itself
+    bool has_own_file;                    // backup.yaml exists
+    bool has_interval;                    // backup.yaml exists, or a setting gives the option
+    bool has_keep; // a file gives the option. Otherwise that file may be lost
+    bool is_cut;   // a file has `recipients:` without a value, as a half-written file can
     // The file that gives the option, or NULL.
     const char *dir_file, *hook_file, *location_file, *recipients_file;
     bool is_clusters_location; // `location` is that of the cluster's set-up
     bool has_set_up;           // the cluster has one, or has ended it
     // The options that come from that set-up, by their keys in backup.yaml; may be NULL.
     const struct node *of_cluster;
+    const struct node *of_machine; // those in this master's files that a set-up can have
+    bool is_adopted;               // a master's file has made the set-up
+    // See policy_sync_read:
+    bool has_policy;
+    int64_t utc_offset_s;
 } backup_config_t;
 
 extern const backup_config_t backup_options_default;

@@ -1,8 +1,9 @@
 #include "actors/machine/status/master_files.h"
 #include "actors/apiserver/apiserver_actor.h"
 #include "actors/machine/backup/backup_config.h"
+#include "actors/machine/backup/backup_due.h"
 #include "actors/machine/backup/backup_folder.h"
-#include "actors/machine/backup/backup_schedule.h"
+#include "actors/machine/backup/backup_hold.h"
 #include "actors/machine/backup/location.h"
 #include "actors/machine/check/config_check.h"
 #include "actors/machine/detach/detached.h"
@@ -15,6 +16,7 @@
 #include "actors/machine/topology/last_start.h"
 #include "actors/machine/topology/role.h"
 #include "actors/machine/topology/topology_machines.h"
+#include "actors/shared/previous/previous.h"
 #include "actors/shared/problems/problem_table.h"
 #include "runtime/api/print/table.h"
 #include "runtime/base/fs.h"
@@ -70,6 +72,29 @@ static void check_last_backup(const topology_vars_t *vars, backup_entry_t last, 
     if (damage) PROBLEMS_REPORT(out, PROBLEM_BACKUP_DAMAGED, .name = vars->node, .cause = damage);
 }
 
+// A master of 0.4.0 sends the backups of a set-up without a policy.
+static bool has_own_schedule(const cluster_status_t *status, const backup_config_t *config) {
+    for (size_t i = 0; config->is_clusters_location && i < status->nodes_len; i++)
+        if (previous_runs_on_master((const Core__Node *)status->nodes[i])) return true;
+    return false;
+}
+
+// Finds why no backup leaves this master.
+static void find_unsent(arena_t *arena, const topology_vars_t *vars, const backup_config_t *config,
+                        cluster_status_t *status) {
+    problems_t *out = &status->own;
+    const bool has_location = !is_empty(config->location);
+    if (!config->location_file && volume_coverage_wants_copies(status->volumes))
+        PROBLEMS_REPORT(out, PROBLEM_BACKUP_LOCATION_MISSING, .name = vars->node);
+    if (backup_policy_is_held(status->policy)) return;
+    if ((has_location || !is_empty(config->hook)) &&
+        backup_hold_is_here(arena, vars, status->policy))
+        PROBLEMS_REPORT(out, PROBLEM_BACKUPS_HELD);
+    else if (has_location && config->interval_ms && !status->policy &&
+             !has_own_schedule(status, config))
+        PROBLEMS_REPORT(out, PROBLEM_BACKUPS_UNSCHEDULED, .name = vars->node);
+}
+
 static void read_backups(arena_t *arena, const topology_vars_t *vars, cluster_status_t *status) {
     problems_t *out = &status->own;
     // A witness has no keys, and makes no backups.
@@ -96,21 +121,17 @@ static void read_backups(arena_t *arena, const topology_vars_t *vars, cluster_st
     if (!streq(or_empty(status->repository.place),
                volume_coverage_place(arena, or_empty(config.location))))
         status->repository = (backup_summary_t){0};
-    if (makes_backups && !last.path && status->repository.place)
-        status->backup = "none yet on this master; `sudo troupe backup --list` has the cluster's";
     const char *override = location_find_override(arena, vars);
     if (override)
         PROBLEMS_REPORT(out, PROBLEM_BACKUP_SET_UP_OVERRIDDEN, .name = vars->node,
                         .value = override);
-    if (makes_backups && !has_failed &&
-        backup_is_overdue(backup_interval_start_ms(arena, vars), backup_schedule_gap_ms(&config),
-                          status->now_wall_ms))
+    if (!makes_backups) return;
+    const backup_schedule_t schedule = backup_due_schedule(&config);
+    if (!has_failed && backup_schedule_is_overdue(&schedule, backup_interval_start_ms(arena, vars)))
         PROBLEMS_REPORT(out, PROBLEM_BACKUP_OVERDUE, .name = vars->node);
-    if (!makes_backups || !volume_coverage_has_copies(status->volumes)) return;
     if (!is_empty(config.location))
         status->backup_place = volume_coverage_place(arena, config.location);
-    if (!config.location_file && !config.has_set_up)
-        PROBLEMS_REPORT(out, PROBLEM_BACKUP_LOCATION_MISSING, .name = vars->node);
+    if (status->nodes_len) find_unsent(arena, vars, &config, status);
 }
 
 // ---- keys ---------------------------------------------------------------------------------------

@@ -174,6 +174,15 @@ static void ask_about_gaps(client_t *client, arena_t *arena, cluster_status_t *s
     backup_gaps_report(backup_gaps_find(arena, &view), &status->own);
 }
 
+static void ask_about_policy(client_t *client, arena_t *arena, cluster_status_t *status) {
+    void *policy;
+    why_t why;
+    const err_t err =
+        admin_get(client, arena, &backuppolicy_kind, "", BACKUP_POLICY_NAME, &policy, &why);
+    if (err != ERR_NOT_FOUND && was_read(status, "BackupPolicy", err, &why))
+        status->policy = policy;
+}
+
 static void ask_about_backups(client_t *client, arena_t *arena, cluster_status_t *status) {
     void *map;
     why_t why;
@@ -252,6 +261,7 @@ static void ask_api_server(const store_ops_t *o, arena_t *arena, cluster_status_
     ask_api_ports(client, arena, status);
     ask_about_volumes(client, arena, status);
     ask_about_operations(client, arena, status);
+    ask_about_policy(client, arena, status);
     ask_about_backups(client, arena, status);
     ask_about_settings(client, arena, status);
 }

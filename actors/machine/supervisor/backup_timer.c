@@ -11,7 +11,9 @@
 enum {
     PAUSE_MS = 10 * 60 * 1000, // after the start, after an attempt, and between looks
     PAUSE_MIN_MS = 1000,
-    DEADLINE_MS = 12 * 3600 * 1000, // the operation goes on, and the next one writes a new file
+    DEADLINE_MS = 2 * 3600 * 1000, // for the file and the hook
+    SYNC_FIRST_MS = 10 * 1000,
+    SYNC_AGAIN_MS = 30 * 1000, // after a failure
     REAP_MS = 1000,
 };
 
@@ -42,10 +44,11 @@ static void report_earlier_failure(const topology_vars_t *vars) {
 }
 
 backup_timer_t backup_timer_init(const topology_t *topology) {
-    backup_timer_t t = {&topology->vars, INT64_MAX};
+    backup_timer_t t = {.vars = &topology->vars, .due_ms = INT64_MAX, .sync_ms = INT64_MAX};
     if (!role_is_in(topology, "store") || !role_is_in(topology, "apiserver")) return t;
     report_earlier_failure(t.vars);
     pause_for(&t, PAUSE_MS);
+    t.sync_ms = clock_monotonic_ms() + SYNC_FIRST_MS;
     return t;
 }
 
@@ -54,39 +57,53 @@ static void start(backup_timer_t *t, const char *option) {
     const char *const argv[] = {"troupe",      "backup", "--scheduled", "--data",
                                 t->vars->data, option,   NULL};
     int code = spawn_start(&(spawn_t){argv, "/proc/self/exe", SPAWN_OWN_GROUP}, &t->pid);
-    t->due_ms = clock_monotonic_ms() + DEADLINE_MS;
+    t->deadline_ms = clock_monotonic_ms() + DEADLINE_MS;
     if (!code) return;
     log_error("backup", "troupe backup cannot be started: %s", strerror(code));
     t->pid = 0;
-    pause_for(t, PAUSE_MS);
 }
 
+// The cluster's Backup writes a file on one master, so with a repository the timer gives it time.
 static void start_if_due(backup_timer_t *t) {
     CLEANUP(arena_done) arena_t arena = {0};
     backup_config_t config = config_of(&arena, t->vars);
     if (!config.interval_ms) return pause_for(t, PAUSE_MS); // the user may turn them on again
-    const int64_t file_ms = backup_due_file_in_ms(&arena, t->vars, &config);
-    const int64_t check_ms = backup_due_check_in_ms(&arena, t->vars, &config);
-    const int64_t left_ms = file_ms < check_ms ? file_ms : check_ms;
+    const int64_t left_ms = backup_due_file_in_ms(&arena, t->vars, &config);
     const char *hook_mark = arena_printf(&arena, "%s/" BACKUP_HOOK_DUE, t->vars->data);
-    const bool is_unsent =
-        !(is_empty(config.hook) && is_empty(config.location)) && !fs_is_missing(hook_mark);
-    if (left_ms && !is_unsent)
-        pause_for(t, left_ms);
-    else
-        start(t, left_ms ? "--repeat-hook" : NULL);
+    const bool is_unsent = !is_empty(config.hook) && !fs_is_missing(hook_mark);
+    const bool gives_time = !left_ms && !t->has_given_time && !is_empty(config.location);
+    t->has_given_time = gives_time;
+    if (!gives_time && (!left_ms || is_unsent)) start(t, left_ms ? "--repeat-hook" : NULL);
+    pause_for(t, left_ms ? left_ms : PAUSE_MS);
+}
+
+static void start_sync(backup_timer_t *t) {
+    CLEANUP(arena_done) arena_t arena = {0};
+    const backup_config_t config = config_of(&arena, t->vars);
+    t->sync_ms = clock_monotonic_ms() + PAUSE_MS;
+    if (!is_empty(config.location) || config.is_adopted) start(t, "--sync");
+    t->is_syncing = t->pid;
+}
+
+static void reap(backup_timer_t *t) {
+    int status = 0;
+    if (!waitpid(t->pid, &status, WNOHANG)) {
+        if (clock_monotonic_ms() >= t->deadline_ms) backup_timer_done(t);
+        return;
+    }
+    if (!t->is_syncing) pause_for(t, PAUSE_MS);
+    if (t->is_syncing && status) t->sync_ms = clock_monotonic_ms() + SYNC_AGAIN_MS;
+    t->pid = 0;
+    t->is_syncing = false;
 }
 
 int64_t backup_timer_look(backup_timer_t *t) {
     int64_t now_ms = clock_monotonic_ms();
+    if (t->pid) reap(t);
     if (!t->pid && now_ms >= t->due_ms) start_if_due(t);
-    if (t->pid && waitpid(t->pid, NULL, WNOHANG)) {
-        t->pid = 0;
-        pause_for(t, PAUSE_MS);
-    } else if (t->pid && now_ms >= t->due_ms) {
-        backup_timer_done(t);
-    }
-    return t->pid ? now_ms + REAP_MS : t->due_ms;
+    if (!t->pid && now_ms >= t->sync_ms) start_sync(t);
+    if (t->pid) return now_ms + REAP_MS;
+    return t->due_ms < t->sync_ms ? t->due_ms : t->sync_ms;
 }
 
 void backup_timer_done(backup_timer_t *t) {

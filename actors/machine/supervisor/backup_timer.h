@@ -1,4 +1,5 @@
-// backup_timer - starts `troupe backup` from the parent process of a master, when one is due.
+// backup_timer - writes a master's file when it is due, from its parent process. With a backup
+// repository it also keeps the BackupPolicy up to date, whose controller schedules the rest.
 //
 // A program of its own makes the backup, so its memory, its hook and its faults touch no actor.
 #pragma once
@@ -7,7 +8,11 @@
 
 typedef struct {
     const topology_vars_t *vars;
-    int64_t due_ms;      // the next look at the folder, or the deadline of `pid`
+    int64_t due_ms;      // the next look at the folder
+    int64_t sync_ms;     // the next one at the policy
+    int64_t deadline_ms; // that of `pid`
+    bool is_syncing;     // `pid` does the latter
+    bool has_given_time; // the file was due at the last look
     pid_t pid;           // 0: no backup is being written
     int64_t interval_ms; // as in the last valid backup.yaml; 0: none
 } backup_timer_t;

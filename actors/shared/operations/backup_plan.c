@@ -53,15 +53,8 @@ static const char *repository_of(const operation_plan_t *p) {
 }
 
 // ---- the master ---------------------------------------------------------------------------------
-// Returns a master that is Ready and has not refused access to the repository, or NULL.
 static const char *other_master(const operation_plan_t *p, const char *except) {
-    for (size_t i = 0; i < p->view->masters_len; i++) {
-        const char *name = p->view->masters[i];
-        if (!streq(name, except) && cluster_ready_node(p->cluster, name) &&
-            !plan_find(p, STEP_KEY(STEP_ID_BACKUP_REFUSED, name)))
-            return name;
-    }
-    return NULL;
+    return plan_find_master(p, STEP_ID_BACKUP_REFUSED, except);
 }
 
 static Steps__Step *master_step(const operation_plan_t *p, const char *master,
@@ -72,6 +65,7 @@ static Steps__Step *master_step(const operation_plan_t *p, const char *master,
     step->backup->is_scheduled = spec_of(p)->scheduled;
     step->backup->reuses_file = spec_of(p)->reusefile;
     step->backup->is_local = spec_of(p)->localonly;
+    step->backup->is_of_cluster = is_empty(spec_of(p)->node);
     step->backup->repository = repository_of(p);
     step->backup->sent_name = or_empty(uploaded_file(p).backup);
     step->backup->verifies_all = spec_of(p)->verifyonly;
@@ -88,13 +82,12 @@ static const Operations__OperationStep *try_on_master(operation_plan_t *p, step_
     return plan_try(p, key, (step_request_t){.step = step});
 }
 
-// Each master has its own settings, so none stands in for another: it might not encrypt, or send
-// nothing away.
+// The master that writes the file also sends it, and does the later steps while it is Ready.
 static bool write_file(operation_plan_t *p) {
-    if (!plan_choose_master(p, spec_of(p)->node, "each master has its own settings for backups"))
-        return false;
+    Steps__Step *request = master_step(p, "", STEPS__STEP__ACTION__WRITE_BACKUP);
+    request->silence_ms = FILE_SILENCE_MS;
     const Operations__OperationStep *step =
-        try_on_master(p, WRITE_STEP, STEPS__STEP__ACTION__WRITE_BACKUP);
+        plan_try_on_master(p, spec_of(p)->node, STEP_ID_BACKUP_REFUSED, WRITE_STEP, request);
     return step && (step_has_succeeded(step) || plan_fail(p, "%s", step->message));
 }
 
@@ -180,21 +173,12 @@ static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
     }
 }
 
-static bool may_create_repository(const Steps__Step *step) {
-    for (size_t i = 0; i < step->n_volumes; i++)
-        if (!step->volumes[i]->has_had_copies) return true;
-    return false;
-}
-
-// Each master with the same backupLocation can give the passwords. But its settings may differ, so
-// only the own one may have a repository created, or older copies deleted.
-// A refusal stays in the status under another key, and the step begins anew.
+// Each master with the same backupLocation can give the passwords. A refusal stays in the status
+// under another key, and the step begins anew.
 static const Operations__OperationStep *try_with_access(operation_plan_t *p, step_key_t key,
                                                         Steps__Step *step) {
     const char *own = or_empty(p->status->node);
-    const char *master = cluster_ready_node(p->cluster, own) || may_create_repository(step)
-                             ? NULL
-                             : other_master(p, own);
+    const char *master = cluster_ready_node(p->cluster, own) ? NULL : other_master(p, own);
     Operations__OperationStep *refused = plan_find(p, key);
     if (master && step_has_failed_with(refused, ERR_FORBIDDEN) && other_master(p, master)) {
         step_key_set(p->arena, refused, STEP_KEY(STEP_ID_BACKUP_REFUSED, master));
@@ -421,8 +405,8 @@ static bool needs_no_verification(const operation_plan_t *p) {
              streq(or_empty(recorded->node), or_empty(p->status->node)));
 }
 
-// Another master that stands in deletes nothing, since its settings may differ. If none does, the
-// next backup adopts the copies.
+// Another master that stands in leaves the retention to the next backup. If none does, that one
+// adopts the copies.
 static bool record_copies(operation_plan_t *p) {
     const char *own = or_empty(p->status->node);
     const char *other = cluster_ready_node(p->cluster, own) ? NULL : other_master(p, own);
@@ -439,8 +423,7 @@ static bool record_copies(operation_plan_t *p) {
 }
 
 static bool verify_copies(operation_plan_t *p) {
-    if (!plan_choose_master(p, spec_of(p)->node, "each master has its own settings for backups"))
-        return false;
+    if (!plan_choose_master(p, spec_of(p)->node, STEP_ID_BACKUP_REFUSED)) return false;
     const Operations__OperationStep *step =
         try_on_master(p, VERIFY_STEP, STEPS__STEP__ACTION__VERIFY_COPIES);
     if (step && !step_has_succeeded(step)) plan_note_failure(p, step->message);
@@ -448,40 +431,44 @@ static bool verify_copies(operation_plan_t *p) {
 }
 
 // ---- the end ------------------------------------------------------------------------------------
-static bool is_sent(const operation_plan_t *p) {
-    const Operations__WriteResult file = written_file(p);
-    return (!file.hook || step_has_succeeded(plan_find(p, HOOK_STEP))) &&
-           (is_empty(file.repository) || step_has_succeeded(plan_find(p, UPLOAD_STEP)));
+backup_result_t backup_result(const Operations__OperationStatus *s) {
+    const Operations__WriteResult file =
+        STEP_RESULT(step_result(step_key_find(s, WRITE_STEP)), write);
+    const char *outcome = or_empty(s->outcome);
+    bool has_all_copies = true;
+    bool lacks_copies = step_has_failed_with(step_key_find(s, RECORD_STEP), ERR_CORRUPT) ||
+                        step_has_failed_with(step_key_find(s, VERIFY_STEP), ERR_CORRUPT);
+    for (size_t i = 0; i < s->n_volumes; i++) {
+        has_all_copies &= streq(s->volumes[i]->state, OPERATION_SUCCEEDED);
+        lacks_copies |= streq(s->volumes[i]->state, OPERATION_FAILED);
+    }
+    const bool is_sent =
+        (!file.hook || step_has_succeeded(step_key_find(s, HOOK_STEP))) &&
+        (is_empty(file.repository) || step_has_succeeded(step_key_find(s, UPLOAD_STEP)));
+    return (backup_result_t){.is_sent = is_sent,
+                             .is_done = streq(outcome, OPERATION_CANCELLED) && is_sent &&
+                                        has_all_copies &&
+                                        step_has_succeeded(step_key_find(s, RECORD_STEP)),
+                             .lacks_copies =
+                                 streq(outcome, OPERATION_FAILED) && is_sent && lacks_copies};
 }
 
-// A verification that is given up takes nothing from the backup before it.
-static bool is_done(const operation_plan_t *p) {
-    PLAN_EACH_VOLUME(p, v) if (!streq(v->state, OPERATION_SUCCEEDED)) return false;
-    return streq(or_empty(p->status->outcome), OPERATION_CANCELLED) && is_sent(p) &&
-           step_has_succeeded(plan_find(p, RECORD_STEP));
-}
-
-// A typed backup that has written no file has changed nothing, and its user has seen that. Only the
-// environment that its verb has left must be deleted.
+// A typed backup that has written no file has changed nothing, and its user has seen that.
 static bool record_outcome(operation_plan_t *p) {
     const Operations__OperationStep *file = plan_find(p, WRITE_STEP);
     const char *outcome = or_empty(p->status->outcome);
     const bool is_of_verb = object_label(&p->view->op->base, OPERATION_CREATOR);
     const bool has_failed = streq(outcome, OPERATION_FAILED);
-    const bool counts =
-        file && (step_has_succeeded(file) || spec_of(p)->scheduled || (!is_of_verb && has_failed));
-    if (streq(outcome, OPERATION_ABANDONED) || !(counts || (is_of_verb && !spec_of(p)->scheduled)))
+    if (!file || streq(outcome, OPERATION_ABANDONED)) return true;
+    if (!step_has_succeeded(file) && !spec_of(p)->scheduled && (is_of_verb || !has_failed))
         return true;
-    Steps__Step *step = master_step(p, or_empty(file ? p->status->node : spec_of(p)->node),
-                                    STEPS__STEP__ACTION__RECORD_BACKUP);
-    step->backup->keeps_outcome = !counts;
-    step->backup->failure = *outcome && !is_done(p) ? p->status->message : "";
-    step->backup->is_sent = is_sent(p);
+    const backup_result_t result = backup_result(p->status);
+    Steps__Step *step =
+        master_step(p, or_empty(p->status->node), STEPS__STEP__ACTION__RECORD_BACKUP);
+    step->backup->failure = *outcome && !result.is_done ? p->status->message : "";
+    step->backup->is_sent = result.is_sent;
     step->backup->has_file = step_has_succeeded(file);
-    bool lacks_copies = step_has_failed_with(plan_find(p, RECORD_STEP), ERR_CORRUPT) ||
-                        step_has_failed_with(plan_find(p, VERIFY_STEP), ERR_CORRUPT);
-    PLAN_EACH_VOLUME(p, v) lacks_copies |= streq(v->state, OPERATION_FAILED);
-    step->backup->lacks_copies = lacks_copies && has_failed && is_sent(p);
+    step->backup->lacks_copies = result.lacks_copies;
     const Operations__OperationStep *recorded =
         plan_try(p, STEP_KEY(STEP_ID_RECORD_OUTCOME),
                  (step_request_t){.step = step, .patience_ms = RECORD_MS});
@@ -492,7 +479,7 @@ static bool record_outcome(operation_plan_t *p) {
 
 static bool release(operation_plan_t *p) {
     if (!step_has_succeeded(plan_find(p, verifies_only(p) ? VERIFY_STEP : WRITE_STEP)) ||
-        !is_sent(p) || first_running(p))
+        !backup_result(p->status).is_sent || first_running(p))
         plan_note_failure(p, PLAN_STEPS_MISSING);
     PLAN_EACH_VOLUME(p, v)
     if (is_running(v) || streq(v->state, OPERATION_DEFERRED)) v->state = OPERATION_CANCELLED;

@@ -65,9 +65,16 @@ const Operations__OperationStep *plan_try(operation_plan_t *p, step_key_t key,
 // The same, but a failure gives the operation up, and returns NULL.
 const Operations__OperationStep *plan_do(operation_plan_t *p, step_key_t key,
                                          step_request_t request);
-// Sets `node` of the status to the named master, or to the only one. `why_named` explains a
-// failure.
-bool plan_choose_master(operation_plan_t *p, const char *named, const char *why_named);
+// Returns a master that is Ready, is not `except`, and has no step with the id `refusal`, or NULL.
+// One on which the last such operation has failed comes last.
+const char *plan_find_master(const operation_plan_t *p, step_id_t refusal, const char *except);
+// Sets the node of the status to `named`, or else to such a master. Returns false while it waits.
+bool plan_choose_master(operation_plan_t *p, const char *named, step_id_t refusal);
+// Does that and plan_try. Without `named`, a failed step stays under the id `refusal`, and the next
+// master gets it.
+const Operations__OperationStep *plan_try_on_master(operation_plan_t *p, const char *named,
+                                                    step_id_t refusal, step_key_t key,
+                                                    Steps__Step *step);
 // Adds a step that has nothing to do.
 Operations__OperationStep *plan_add_done(operation_plan_t *p, step_key_t key);
 void plan_drop(operation_plan_t *p, const Operations__OperationStep *step);
@@ -100,3 +107,11 @@ Operations__OperationVolume *plan_add_volume(operation_plan_t *p, const char *na
          v##_at && v##_at < (p)->status->volumes + (p)->status->n_volumes && ((v) = *v##_at); \
          v##_at++)
 #define PLAN_TEXT(p, ...) arena_printf((p)->arena, __VA_ARGS__)
+
+typedef struct {
+    bool is_sent;      // the repository and the hook have the file
+    bool is_done;      // it was given up only during its verification, which takes nothing from it
+    bool lacks_copies; // only copies of volumes have failed, or their catalog
+} backup_result_t;
+
+backup_result_t backup_result(const Operations__OperationStatus *status);

@@ -174,14 +174,52 @@ const Operations__OperationStep *plan_do(operation_plan_t *p, step_key_t key,
     return NULL;
 }
 
-bool plan_choose_master(operation_plan_t *p, const char *named, const char *why_named) {
-    const operation_view_t *v = p->view;
+// Returns when the last operation of this kind has failed on that master, or 0.
+static int64_t failed_on_ms(const operation_view_t *v, const char *master) {
+    const operation_t *last = NULL;
+    for (size_t i = 0; i < v->operations.len; i++) {
+        const operation_t *op = (const operation_t *)v->operations.at[i];
+        if (op->base.descriptor == v->op->base.descriptor && operation_has_ended(op) &&
+            streq(or_empty(op->status->node), master) && (!last || operation_is_later(op, last)))
+            last = op;
+    }
+    if (!last || !streq(or_empty(last->status->phase), OPERATION_FAILED)) return 0;
+    return time_wall_ms(last->status->completiontime);
+}
+
+const char *plan_find_master(const operation_plan_t *p, step_id_t refusal, const char *except) {
+    const char *best = NULL;
+    for (size_t i = 0; i < p->view->masters_len; i++) {
+        const char *name = p->view->masters[i];
+        if (streq(name, except) || !cluster_ready_node(p->cluster, name) ||
+            plan_find(p, STEP_KEY(refusal, name)))
+            continue;
+        if (!best || failed_on_ms(p->view, name) < failed_on_ms(p->view, best)) best = name;
+    }
+    return best;
+}
+
+// A master that is not Ready fails the step after some minutes, which then says so.
+bool plan_choose_master(operation_plan_t *p, const char *named, step_id_t refusal) {
     if (is_empty(p->status->node)) p->status->node = named;
-    if (!is_empty(p->status->node)) return true;
-    if (v->masters_len > 1) return plan_fail(p, "%s; name one in spec.node", why_named);
-    if (!v->masters_len) return plan_wait(p, OPERATION_WAIT_MASTER, "a master");
-    p->status->node = v->masters[0];
-    return true;
+    if (is_empty(p->status->node)) p->status->node = plan_find_master(p, refusal, "");
+    if (is_empty(p->status->node) && p->view->masters_len) p->status->node = p->view->masters[0];
+    return !is_empty(p->status->node) || plan_wait(p, OPERATION_WAIT_MASTER, "a master");
+}
+
+const Operations__OperationStep *plan_try_on_master(operation_plan_t *p, const char *named,
+                                                    step_id_t refusal, step_key_t key,
+                                                    Steps__Step *step) {
+    if (!plan_choose_master(p, named, refusal)) return NULL;
+    for (;;) {
+        step->node = p->status->node;
+        const Operations__OperationStep *tried = plan_try(p, key, (step_request_t){.step = step});
+        if (!tried || step_has_succeeded(tried) || !is_empty(named)) return tried;
+        const char *next = plan_find_master(p, refusal, p->status->node);
+        if (!next) return tried;
+        step_key_set(p->arena, plan_find(p, key), STEP_KEY(refusal, p->status->node));
+        p->status->node = next;
+    }
 }
 
 bool plan_poll(operation_plan_t *p, int64_t again_ms) {

@@ -27,12 +27,12 @@ enum {
 
 // ---- the plan -----------------------------------------------------------------------------------
 static bool open_repository(operation_plan_t *p) {
-    if (!plan_choose_master(p, restore_spec(p)->node,
-                            "each master has its own settings for backups"))
-        return false;
     Steps__Step *step = restore_master_step(p, STEPS__STEP__ACTION__OPEN_PART);
     step->silence_ms = OPEN_SILENCE_MS;
-    return plan_do(p, RESTORE_OPEN_STEP, (step_request_t){.step = step});
+    const Operations__OperationStep *open =
+        plan_try_on_master(p, restore_spec(p)->node, STEP_ID_RESTORE_REFUSED, RESTORE_OPEN_STEP,
+                           step);
+    return open && (step_has_succeeded(open) || plan_fail(p, "%s: %s", open->name, open->message));
 }
 
 static bool creates_content(const restore_batch_t *b) {

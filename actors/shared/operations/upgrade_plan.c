@@ -70,7 +70,9 @@ static bool choose(operation_plan_t *p, upgrade_choice_t *ret) {
 // ---- before any restart -------------------------------------------------------------------------
 static bool check(operation_plan_t *p) {
     upgrade_choice_t choice;
-    return plan_choose_master(p, spec_of(p)->node, "there are several masters") &&
+    if (is_empty(spec_of(p)->node) && is_empty(p->status->node) && p->view->masters_len > 1)
+        return plan_fail(p, "there are several masters; name one in spec.node");
+    return plan_choose_master(p, spec_of(p)->node, STEP_ID_BACKUP_REFUSED) &&
            run_step(p, STEP_KEY(STEP_ID_SURVEY), master_step(p, NULL, STEPS__STEP__ACTION__SURVEY),
                     "nothing was changed") &&
            choose(p, &choice);

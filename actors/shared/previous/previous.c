@@ -1,5 +1,6 @@
 #include "actors/shared/previous/previous.h"
 #include "actors/shared/problems/problem_table.h"
+#include "runtime/api/kinds.h"
 #include "runtime/api/message/repeated.h"
 
 // 0.4.0 searches for the words of this sentence, so it does not follow the table of problems.
@@ -17,3 +18,9 @@ void previous_add_alarms(const problems_t *problems, Store__StatusReply *reply) 
 }
 
 void previous_complete_master_state(Keys__MasterState *state) { state->keeps_values = true; }
+
+bool previous_runs_on_master(const Core__Node *node) {
+    const Core__NodeSystemInfo *info = node->status ? node->status->nodeinfo : nullptr;
+    return info && strstr(or_empty(info->kubeletversion), "troupe-0.4.") &&
+           object_label(&node->base, "node-role.kubernetes.io/control-plane");
+}

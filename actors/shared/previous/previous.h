@@ -4,6 +4,7 @@
 // Nothing in it opens stored data.
 #pragma once
 #include "actors/shared/problems/problem.h"
+#include "k8s/core_v1.pb-c.h"
 #include "troupe/keys.pb-c.h"
 #include "troupe/store.pb-c.h"
 
@@ -15,3 +16,8 @@ void previous_complete_master_state(Keys__MasterState *state);
 
 // A node of 0.4.0 deletes the copies beyond `keep` of steps.Access, unless it has this value.
 constexpr int64_t PREVIOUS_KEEP_ALL = INT32_MAX;
+
+// 0.4.0 has no BackupPolicy. This ConfigMap holds the backups of a restored cluster there.
+#define PREVIOUS_HOLD_NAMESPACE "kube-system"
+#define PREVIOUS_HOLD_NAME      "troupe-backups-held"
+bool previous_runs_on_master(const Core__Node *node);

@@ -381,7 +381,7 @@ PROBLEM_ROW(BACKUP_DAMAGED, "BackupDamaged", WARNING, "node",
             "the last backup's file {cause}",
             "Make a new one: sudo troupe backup")
 PROBLEM_ROW(BACKUP_LOCATION_MISSING, "BackupLocationMissing", WARNING, "node",
-            "volumes have copies, but this master has no backupLocation",
+            "volumes get no backup, since this master has no backupLocation",
             "Give the cluster one with `sudo troupe backup --set-up`, or set backupLocation: \"\"")
 PROBLEM_ROW(COPIES_LOST, "CopiesLost", ERROR, "repository",
             "The backup repository {name} {cause}",
@@ -395,8 +395,17 @@ PROBLEM_ROW(VERIFICATION_LATE, "VerificationLate", WARNING, "cluster",
             "Some data in the backup repository were not verified for over a month",
             "Raise backupVerifySize, or type: sudo troupe backup --verify")
 PROBLEM_ROW(BACKUP_SET_UP_OVERRIDDEN, "BackupSetUpOverridden", WARNING, "node",
-            "{value} differs from the cluster's set-up of backups, and wins on this master",
+            "{value} differs from the cluster's set-up of backups",
             "Remove it, or repeat `sudo troupe backup --set-up` with its values")
+PROBLEM_ROW(BACKUPS_UNSCHEDULED, "BackupsUnscheduled", WARNING, "node",
+            "it has a backupLocation, but the cluster has no BackupPolicy, so nothing is sent there",
+            "After the upgrade of all masters, type: sudo troupe backup")
+PROBLEM_ROW(BACKUPS_HELD, "BackupsHeld", WARNING, "cluster",
+            "The cluster was restored, and sends no backups to its repository or its hook",
+            "Unless it is a trial, type: sudo troupe backup")
+PROBLEM_ROW(BACKUPS_SUSPENDED, "BackupsSuspended", WARNING, "cluster",
+            "The BackupPolicy is suspended",
+            "Set its `suspend` to false: troupectl edit backuppolicy cluster")
 PROBLEM_ROW(COPY_FAILED, "CopyFailed", WARNING, "claim",
             "The last copy of {name} failed: {cause}",
             "When the cause is gone, make a new one: sudo troupe backup")

@@ -32,6 +32,8 @@ enum {
     EXIT_NO_REPOSITORY = 10,
 };
 
+#define UNKNOWN_CA "certificate signed by unknown authority"
+
 typedef VEC(const char *) restic_strings_t;
 
 // If two names are equal, the first one stays.
@@ -70,14 +72,17 @@ static restic_strings_t environment_of(const restic_t *r) {
 static err_t execute(const restic_t *r, const char *const *argv, const char *const *environment,
                      why_t *why) {
     const char *option;
-    const err_t err = restic_ssh_option(r->arena, r->repository, environment, &option, why);
+    const char *authority;
+    err_t err = restic_ssh_option(r->arena, r->repository, environment, &option, why);
+    if (!err) err = restic_ca_option(r->arena, environment, &authority, why);
     if (err) return err;
     assert(*argv);
     size_t len = 1;
     while (argv[len]) len++;
-    const char **all = ARENA_ARRAY(r->arena, const char *, len + 2), **end = all;
+    const char **all = ARENA_ARRAY(r->arena, const char *, len + 3), **end = all;
     *end++ = *argv;
     if (option) *end++ = option;
+    if (authority) *end++ = authority;
     for (size_t i = 1; i < len; i++) *end++ = argv[i];
     execve(*all, (char *const *)all, (char *const *)environment);
     return why_errno(why, errno, "%s", *all);
@@ -146,6 +151,8 @@ static const char *check_child(const restic_t *r, restic_child_t *child) {
     const char *reason = r->check ? r->check(r->check_arg) : NULL;
     if (reason) return reason;
     if (lacks_bucket(text_str(&child->texts[1]))) return "the repository is not found";
+    if (strstr(text_str(&child->texts[1]), UNKNOWN_CA))
+        return UNKNOWN_CA; // it would retry for long
     if (now_ms < child->reported_ms + PROGRESS_MS) return NULL;
     // One piece of zeros in the repository can fill a file of any size. Other commands also write
     // when they only repeat a request.
@@ -309,6 +316,12 @@ err_t restic_run(const restic_t *r, const char *const *words, restic_result_t *r
                                  .warnings = errors,
                                  .lacks_repository =
                                      code == EXIT_NO_REPOSITORY || (code && lacks_bucket(errors))};
+    if (code && strstr(errors, UNKNOWN_CA))
+        return why_set(
+            why, ERR_IO,
+            "restic %s: the server's certificate is of an unknown CA. Name the CA's file "
+            "in RESTIC_CACERT, or give it to `sudo troupe backup --set-up --ca-cert`",
+            *words);
     if (problem) return why_set(why, ERR_TIMEOUT, "restic %s: %s. %.300s", *words, problem, cause);
     if (strstr(errors, "unable to open cache")) mend_cache(r);
     if (!code && !r->hides_warnings) print_warnings(r, *words, errors);

@@ -97,3 +97,16 @@ err_t restic_ssh_option(arena_t *arena, const char *repository, const char *cons
         hosts_path, key_path, (int)getpid(), server);
     return ERR_OK;
 }
+
+err_t restic_ca_option(arena_t *arena, const char *const *environment, const char **ret_option,
+                       why_t *why) {
+    const char *encoded = value_of(environment, RESTIC_CA "="), *path = "";
+    size_t len = 0;
+    *ret_option = NULL;
+    if (!*encoded) return ERR_OK;
+    const char *certificates = base64_decode(arena, encoded, strlen(encoded), &len);
+    if (!certificates) return why_set(why, ERR_INVALID, RESTIC_CA " is not in base64");
+    const err_t err = open_in_memory(arena, certificates, len, &path, why);
+    *ret_option = arena_printf(arena, "--cacert=%s", path);
+    return err;
+}

@@ -18,7 +18,7 @@ static bool is_made_by_cluster(const kind_t *k, const ProtobufCMessage *object) 
     if (is_kind(k, "Pod")) return pod_has_ended((const Core__Pod *)object) || pod_is_mirror(object);
     return is_kind(k, "Event Lease Job ResourceSlice Node Machine CSINode IPAddress "
                       "VolumeAttachment CSIStorageCapacity CertificateSigningRequest Experiment "
-                      "Backup Restore VolumeMove Upgrade");
+                      "Backup BackupPolicy Restore VolumeMove Upgrade");
 }
 
 // The claim of a StatefulSet that is scaled down has the name TEMPLATE-POD. That of an ephemeral

@@ -10,6 +10,7 @@
 #include "actors/shared/status/covered_volumes.h"
 #include "actors/shared/status/member_links.h"
 #include "actors/shared/status/operations_status.h"
+#include "actors/shared/status/policy_status.h"
 #include "k8s/core_v1.pb-c.h"
 #include "troupe/actor.pb-c.h"
 #include "troupe/machines.pb-c.h"
@@ -32,7 +33,8 @@ typedef struct {
     ProtobufCMessage *const *pods;
     size_t pods_len;
     covered_volumes_t volumes;
-    backup_summary_t repository; // only for this master's backupLocation
+    backup_summary_t repository;            // only for this master's backupLocation
+    const Operations__BackupPolicy *policy; // NULL: there is none
     copies_status_t copies;
     open_operations_t operations;
     const char *const *api_ports; // for each of store->peers; an element NULL: not known

@@ -46,9 +46,9 @@ bool volume_coverage_is_in(const Core__PersistentVolume *volume, const char *pla
            !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY);
 }
 
-bool volume_coverage_has_copies(covered_volumes_t all) {
+bool volume_coverage_wants_copies(covered_volumes_t all) {
     for (size_t i = 0; i < all.len; i++)
-        if (all.at[i].is_wanted && local_volume_copy_time_ms(all.at[i].volume)) return true;
+        if (all.at[i].is_wanted && volume_local_folder(all.at[i].volume)) return true;
     return false;
 }
 

@@ -31,5 +31,5 @@ const char *volume_coverage_describe(arena_t *arena, covered_volumes_t all, cons
 // Appends failed copies, lost claims, and claims whose node is not among these.
 void volume_coverage_find_problems(covered_volumes_t all, const ProtobufCMessage *const *nodes,
                                    size_t nodes_len, problems_t *out);
-// Returns true if a master has copied a volume that is still wanted in backups.
-bool volume_coverage_has_copies(covered_volumes_t all);
+// Returns true if a backup would copy one of them.
+bool volume_coverage_wants_copies(covered_volumes_t all);

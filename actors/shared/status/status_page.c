@@ -96,7 +96,10 @@ void status_page_print(const cluster_status_t *s, const problems_t *problems, te
         add_line(arena, "faults:", arena_printf(arena, "%zu are active", s->faults->n_rules), out);
     add_line(arena, "timing:", s->timeouts, out);
     for (size_t i = 0; i < s->allowances_len; i++) add_line(arena, "", s->allowances[i], out);
-    add_line(arena, "backup:", s->backup, out);
+    add_line(arena, "backup:",
+             s->policy ? policy_status_describe(arena, s->policy, s->now_wall_ms) : s->backup, out);
+    if (s->policy && s->backup)
+        add_line(arena, "", arena_printf(arena, "this master's file: %s", s->backup), out);
     add_line(arena, "", backup_summary_describe(arena, &s->repository, s->now_wall_ms), out);
     add_line(arena, "volumes:",
              volume_coverage_describe(arena, s->volumes, s->backup_place, s->now_wall_ms), out);

@@ -2,6 +2,7 @@
 #include "actors/machine/admin/admin_api.h"
 #include "actors/machine/admin/snapshot_ops.h"
 #include "actors/machine/backup/backup_age.h"
+#include "actors/machine/backup/backup_due.h"
 #include "actors/machine/backup/backup_files.h"
 #include "actors/machine/backup/backup_folder.h"
 #include "actors/machine/backup/backup_hold.h"
@@ -14,6 +15,7 @@
 #include "actors/steps/backup/catalog_steps.h"
 #include "actors/steps/backup/location_catalog.h"
 #include "actors/steps/backup/location_files.h"
+#include "actors/steps/backup/policy_sync.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
@@ -27,15 +29,15 @@
 
 #define FREE_BYTES_MAX (2ULL << 30) // a tenth of the disk stays free, but no more than this
 
-enum { MARK_MAX_BYTES = 3 * PATH_MAX, ENVIRONMENT_MAX_BYTES = 4 << 20, LOCK_POLL_MS = 200 };
+enum { MARK_MAX_BYTES = 3 * PATH_MAX, LOCK_POLL_MS = 200 };
 
 typedef struct {
     arena_t *arena;
     const store_ops_t *ops;
     backup_config_t config;
     const char *path;
-    bool is_typed;    // by a person on this machine
-    bool may_be_sent; // to a backup repository
+    bool may_be_sent;     // to a backup repository
+    const char *replaced; // a file that goes when the new one is written, or NULL
     snapshot_content_t content;
 } backup_job_t;
 
@@ -217,10 +219,6 @@ static err_t run_hook(const backup_job_t *job, why_t *why) {
     return ERR_OK;
 }
 
-static const char *held_mark(const backup_job_t *job) {
-    return arena_printf(job->arena, "%s/" BACKUP_HOLD_FILE, job->ops->vars.data);
-}
-
 static err_t store_in_location(const backup_job_t *job, bool accepts_loss, why_t *why) {
     location_t location;
     err_t err = backup_hold_check(job->arena, &job->ops->vars, why);
@@ -241,7 +239,8 @@ static err_t store_in_location(const backup_job_t *job, bool accepts_loss, why_t
 static lineage_t own_lineage(const backup_job_t *job) {
     const char *store = arena_printf(job->arena, "%s/store", job->ops->vars.data);
     lineage_t own;
-    if (!fs_is_missing(held_mark(job)) || lineage_read(files_real(), store, &own, NULL))
+    if (backup_hold_check(job->arena, &job->ops->vars, NULL) ||
+        lineage_read(files_real(), store, &own, NULL))
         own = (lineage_t){0};
     own.cluster = job->content.header.cluster_id;
     return own;
@@ -294,13 +293,12 @@ static err_t write_into_folder(backup_job_t *job, why_t *why) {
     if (!err && has_own_folder(job) && disk_is_remote(c->dir) && !may_leave(job, "backupDir"))
         err = refuse_plain_file(job, "backupDir", why);
     if (!err) err = check_room(job, backup_list(job->arena, c->dir, node, now_ms), why);
-    if (!err && job->is_typed) backup_hold_end_shared(job->arena, &job->ops->vars);
     if (!err) err = write_file(job, arena_printf(job->arena, "%s/.%s.new", c->dir, node), why);
     if (!err && c->recipients.len)
         err = backup_label(job->path, job->content.header.cluster_id, why);
     if (!err) err = backup_set_last(&job->ops->vars, job->path, why);
     if (err) return err;
-    if (job->is_typed) (void)unlink(held_mark(job));
+    if (job->replaced && !streq(job->replaced, job->path)) backup_delete(job->replaced);
     const lineage_t own = own_lineage(job);
     backup_retain(backup_list(job->arena, c->dir, node, now_ms), &own, c, job->path);
     return ERR_OK;
@@ -358,31 +356,6 @@ err_t backup_file_write_named(arena_t *arena, const store_ops_t *ops, const char
 }
 
 // ---- steps --------------------------------------------------------------------------------------
-const char *backup_file_environment(arena_t *arena, const topology_vars_t *vars, const char *name) {
-    return arena_printf(arena, "%s/backup-%.200s.env", vars->run, name);
-}
-
-err_t backup_file_save_environment(arena_t *arena, const topology_vars_t *vars, const char *name,
-                                   why_t *why) {
-    text_t all = {.arena = arena};
-    for (char **at = environ; *at; at++) text_addn(&all, *at, strlen(*at) + 1);
-    return fs_replace_unsynced(backup_file_environment(arena, vars, name), text_str(&all), all.len,
-                               0600, why);
-}
-
-bool backup_file_load_environment(arena_t *arena, const topology_vars_t *vars, const char *name) {
-    text_t all = {.arena = arena};
-    if (strchr(name, '/') ||
-        fs_read(backup_file_environment(arena, vars, name), ENVIRONMENT_MAX_BYTES, &all, NULL))
-        return false;
-    for (char *at = all.at, *value; at && at < all.at + all.len; at = value + strlen(value) + 1) {
-        value = at + strcspn(at, "=");
-        if (*value) *value++ = 0;
-        (void)setenv(at, value, true);
-    }
-    return true;
-}
-
 // `troupe status` shows the file in the run folder. The data folder's outlasts a boot, but its disk
 // may be the one that is full.
 void backup_file_record(const topology_vars_t *vars, const char *failure) {
@@ -396,62 +369,89 @@ void backup_file_record(const topology_vars_t *vars, const char *failure) {
     }
 }
 
-static bool sends_away(const backup_job_t *job) {
-    return !is_empty(job->config.hook) || !is_empty(job->config.location);
-}
-
 static const char *repository_of(const backup_job_t *job) {
     return is_empty(job->config.location) ? ""
                                           : volume_coverage_place(job->arena, job->config.location);
 }
 
-static bool can_make_room(const backup_job_t *job) {
+static bool can_make_room(backup_job_t *job) {
+    const topology_vars_t *vars = &job->ops->vars;
     location_t location;
-    return !backup_hold_check(job->arena, &job->ops->vars, NULL) &&
-           !location_open(job->arena, &job->ops->vars, job->config.location, &location, NULL) &&
+    why_t why;
+    return !backup_hold_check(job->arena, vars, &why) &&
+           !policy_sync_read(job->arena, vars, &job->config, &why) &&
+           !location_open(job->arena, vars, job->config.location, &location, &why) &&
            catalog_step_can_make_room(&location, &job->config);
 }
 
-// A new file at each attempt of a hook would push the older ones out of the folder.
+static const char *unsent_mark(const backup_job_t *job) {
+    return arena_printf(job->arena, "%s/" BACKUP_UNSENT, job->ops->vars.data);
+}
+
+// A new file at each attempt would push the older ones out of the folder.
+static const char *find_replaced(const backup_job_t *job) {
+    const backup_config_t *c = &job->config;
+    if (!job->path || !streq(or_empty(read_mark(job, unsent_mark(job))), job->path)) return nullptr;
+    return !c->interval_ms || backup_due_file_in_ms(job->arena, &job->ops->vars, c) ? job->path
+                                                                                    : nullptr;
+}
+
+// The plan then asks the next master.
+static err_t check_serves_cluster(const backup_job_t *job, why_t *why) {
+    const Operations__BackupPolicy *policy;
+    const err_t err = backup_hold_read_policy(job->arena, &job->ops->vars, &policy, why);
+    if (!policy ||
+        streq(repository_of(job), or_empty(object_annotation(&policy->base, BACKUP_POLICY_PLACE))))
+        return err;
+    return why_set(why, ERR_FORBIDDEN,
+                   "%s has not the cluster's backupLocation; see `sudo troupe status` there",
+                   job->ops->vars.node);
+}
+
 static err_t step_write(backup_job_t *job, const node_step_t *step, why_t *why) {
-    const bool reuses = step->request->backup->reuses_file;
-    if (reuses && !(job->path && sends_away(job)))
+    const Steps__Backup *backup = step->request->backup;
+    const bool is_attempt = backup->is_scheduled && !backup->is_local;
+    if (backup->reuses_file && !job->path)
         return why_set(why, ERR_NOT_FOUND, "there is no hook to repeat; type `sudo troupe backup`");
-    err_t err = reuses ? ERR_OK : prepare_file(job, why);
-    if (!err && !reuses) err = write_into_folder(job, why);
+    err_t err = backup->is_of_cluster ? check_serves_cluster(job, why) : ERR_OK;
+    if (is_attempt) job->replaced = find_replaced(job);
+    if (!err && !backup->reuses_file) err = prepare_file(job, why);
+    if (!err && !backup->reuses_file) err = write_into_folder(job, why);
     if (err) return err;
-    if (step->request->backup->is_local) job->config.location = "";
-    if (sends_away(job)) (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
-    step->result->note = reuses ? "" : summary_of(job);
+    if (is_attempt) (void)!write_mark(job, unsent_mark(job), job->path, nullptr);
+    if (backup->is_local) job->config.location = "";
+    step->result->note = backup->reuses_file ? "" : summary_of(job);
     Operations__WriteResult *result = NODE_STEP_RESULT(step, write);
-    result->hook = !is_empty(job->config.hook);
+    // The hook of a restored trial would replace the files of the real cluster.
+    result->hook = !is_empty(job->config.hook) &&
+                   backup_hold_check(job->arena, &job->ops->vars, nullptr) != ERR_CONFLICT;
+    if (result->hook) (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
     result->repository = repository_of(job);
     result->needsroom = *result->repository && can_make_room(job);
     return ERR_OK;
 }
 
-// If each master has its own schedule, a backup leaves out what another one has just copied. A
-// repeated one leaves out what was copied after its file.
+// A Backup that repeats the last file leaves out what was copied after it.
 static err_t step_upload(backup_job_t *job, const node_step_t *step, why_t *why) {
     const Steps__Backup *backup = step->request->backup;
     Operations__UploadResult *result = NODE_STEP_RESULT(step, upload);
     if (backup->reuses_file)
         result->freshmillis = result->reusedmillis =
             backup_last(job->arena, &job->ops->vars).made_wall_ms;
-    else if (backup->is_scheduled && job->config.interval_ms && !job->config.is_clusters_location)
-        result->freshmillis = clock_wall_ms() - job->config.interval_ms / 2;
     result->backup = catalog_backup_name(job->arena, job->path);
-    return store_in_location(job,
-                             catalog_is_accepted(backup->accepted_losses, backup->n_accepted_losses,
-                                                 CATALOG_CLUSTER),
-                             why);
+    const bool accepts_loss =
+        catalog_is_accepted(backup->accepted_losses, backup->n_accepted_losses, CATALOG_CLUSTER);
+    const err_t err = store_in_location(job, accepts_loss, why);
+    if (!err) (void)unlink(unsent_mark(job));
+    return err;
 }
 
 static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t *why) {
     const Steps__Step__Action action = step->request->action;
     location_t location;
-    const err_t err =
-        location_open(job->arena, &job->ops->vars, job->config.location, &location, why);
+    err_t err = location_open(job->arena, &job->ops->vars, job->config.location, &location, why);
+    if (!err && action != STEPS__STEP__ACTION__GRANT_ACCESS)
+        err = policy_sync_read(job->arena, &job->ops->vars, &job->config, why);
     if (err) return err;
     if (action == STEPS__STEP__ACTION__MAKE_ROOM)
         return catalog_step_make_room(step, &location, &job->config, why);
@@ -470,16 +470,31 @@ static err_t step_with_catalog(backup_job_t *job, const node_step_t *step, why_t
     return ERR_OK;
 }
 
+// The BackupPolicy has the outcome of such a backup, for all masters.
+static bool is_of_policy(const backup_job_t *job, const Steps__Backup *backup) {
+    const Operations__BackupPolicy *policy;
+    why_t why;
+    if (!*backup->repository && !backup->is_of_cluster) return false;
+    if (backup_hold_read_policy(job->arena, &job->ops->vars, &policy, &why) || !policy)
+        return false;
+    return !*backup->repository ||
+           streq(backup->repository,
+                 or_empty(object_annotation(&policy->base, BACKUP_POLICY_PLACE)));
+}
+
 static err_t step_record(backup_job_t *job, const node_step_t *step, err_t unreadable, why_t *why) {
     const Steps__Backup *backup = step->request->backup;
-    if (!strchr(backup->name, '/'))
-        (void)unlink(backup_file_environment(job->arena, &job->ops->vars, backup->name));
     if (backup->keeps_outcome) return ERR_OK;
     const bool checks = backup->has_file && !backup->reuses_file;
     const err_t err = !checks ? ERR_OK : unreadable ? unreadable : check_destination(job, why);
     if (backup->has_file && backup->is_sent) (void)unlink(hook_mark(job));
-    if (backup->has_file && !backup->is_sent) // an earlier backup may have ended since the write
+    if (backup->has_file && !backup->is_sent &&
+        !is_empty(job->config.hook)) // an earlier backup may have ended since the write
         (void)!fs_replace(hook_mark(job), "", 0, 0600, NULL);
+    if (is_of_policy(job, backup)) {
+        if (backup->has_file) backup_file_record(&job->ops->vars, "");
+        return err;
+    }
     const char *failure = *backup->failure ? backup->failure : err ? why->text : "";
     backup_file_record(&job->ops->vars,
                        backup->lacks_copies
@@ -493,7 +508,6 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
     const store_ops_t ops = {.vars = *vars, .is_quiet = true};
     backup_job_t job = {.arena = step->arena, .ops = &ops};
     CLEANUP(close_fdp) int lock = -1;
-    job.is_typed = backup_file_load_environment(job.arena, vars, step->request->backup->name);
     const bool uses_file = action == STEPS__STEP__ACTION__WRITE_BACKUP ||
                            action == STEPS__STEP__ACTION__UPLOAD_BACKUP ||
                            action == STEPS__STEP__ACTION__RUN_HOOK;

@@ -13,10 +13,3 @@ err_t backup_file_write_named(arena_t *arena, const store_ops_t *ops, const char
                               const char **ret_summary, why_t *why) MUST_USE;
 // Records the outcome of a backup for `troupe status`. `failure` is "" after a success.
 void backup_file_record(const topology_vars_t *vars, const char *failure);
-// Returns the file in which the verb leaves its environment for the steps of that Backup. It may
-// have the password of the repository, and the hook may need it.
-const char *backup_file_environment(arena_t *arena, const topology_vars_t *vars, const char *name);
-err_t backup_file_save_environment(arena_t *arena, const topology_vars_t *vars, const char *name,
-                                   why_t *why) MUST_USE;
-// Sets those variables in this process. Returns false if there is no such file.
-bool backup_file_load_environment(arena_t *arena, const topology_vars_t *vars, const char *name);

@@ -8,7 +8,7 @@
 // A folder that this master has may be missing on the volume's node, and the other way round.
 void catalog_access_for_copy(const node_step_t *step, const location_t *l) {
     const Steps__Backup *backup = step->request->backup;
-    const Catalog__Catalog *last = location_catalog_last(l);
+    const Catalog__Catalog *last = location_catalog_current(l);
     Steps__Access *access = step->report->access;
     access->keep = PREVIOUS_KEEP_ALL;
     CATALOG_EACH(volume, step->request, volumes) {

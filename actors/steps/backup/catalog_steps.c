@@ -171,6 +171,13 @@ static int64_t typed_in(const backup_config_t *config, const char *option) {
     return number && config->is_clusters_location ? strtoll(number, NULL, 10) : 0;
 }
 
+// A file with higher numbers may be lost. Before an adoption each master had its own backups, and
+// its own numbers. So the count of backups does not shrink until a person changes a number.
+static bool may_be_too_low(const backup_config_t *c) {
+    if (c->has_policy) return c->is_adopted && !c->typed_options->first;
+    return !c->has_keep && !c->keep_daily && !c->keep_weekly && !c->keep_monthly;
+}
+
 // Returns true if a copy has expired.
 static bool apply_retention(const location_t *l, const backup_config_t *config, Catalog__Catalog *c,
                             bool warns) {
@@ -181,10 +188,10 @@ static bool apply_retention(const location_t *l, const backup_config_t *config, 
                                 .daily = config->keep_daily,
                                 .weekly = config->keep_weekly,
                                 .monthly = config->keep_monthly,
-                                .utc_offset_s = local.tm_gmtoff,
+                                .utc_offset_s =
+                                    config->has_policy ? config->utc_offset_s : local.tm_gmtoff,
                                 .master = config->is_clusters_location ? NULL : l->vars->node,
-                                .is_default = !config->has_keep && !config->keep_daily &&
-                                              !config->keep_weekly && !config->keep_monthly,
+                                .is_default = may_be_too_low(config),
                                 .keeps_deleted = config->keeps_deleted};
     rule.typed_in.keep = typed_in(config, "keep");
     rule.typed_in.daily = typed_in(config, "keepDaily");
@@ -300,7 +307,7 @@ err_t catalog_step_record(const node_step_t *step, const location_t *l,
 
 bool catalog_step_can_make_room(const location_t *l, const backup_config_t *config) {
     return !fs_is_missing(pruning_mark(l)) ||
-           apply_retention(l, config, location_catalog_last(l), false);
+           apply_retention(l, config, location_catalog_current(l), false);
 }
 
 // No upload has checked the repository's owner yet, so it must be the one that this master knows.

@@ -139,6 +139,32 @@ static err_t read_newest(location_catalog_t *c, const restic_t *restic, why_t *w
     return err;
 }
 
+// A full data disk must not stop the backup, so this master's own file may stay unwritten.
+static void keep_own(const location_t *l, Catalog__Catalog *c) {
+    c->place = volume_coverage_place(l->arena, l->url);
+    const bytes_t packed = msg_pack(l->arena, &c->base);
+    (void)!fs_replace(own_path(l), packed.at, packed.len, 0600, NULL);
+}
+
+Catalog__Catalog *location_catalog_current(const location_t *l) {
+    location_catalog_t c = {.location = l, .at = location_catalog_last(l)};
+    const Catalog__Catalog *own = c.at;
+    catalog_listing_t listing;
+    restic_t restic;
+    why_t why;
+    location_catalog_try_summary(&c);
+    if (c.summary.number <= own->number ||
+        list(&c, catalog_cluster(own), &restic, &c.files, &listing, &why) ||
+        read_newest(&c, &restic, &why) || c.at == own)
+        return c.at;
+    // Another cluster's repository may have taken the place.
+    if (!streq(catalog_cluster(c.at)->id, or_empty(c.summary.repository)))
+        return location_catalog_last(l);
+    c.at->snapshot = c.files.catalogs->id;
+    keep_own(l, c.at);
+    return c.at;
+}
+
 static int64_t expected_number(const location_catalog_t *c) {
     const bool is_same = location_is_shared(c->location) ||
                          streq(or_empty(c->summary.repository), catalog_cluster(c->at)->id);
@@ -327,7 +353,6 @@ static err_t check_still_newest(location_catalog_t *c, why_t *why) {
                            : err;
 }
 
-// A full data disk must not stop the backup, so this master's own file may stay unwritten.
 err_t location_catalog_write(location_catalog_t *c, why_t *why) {
     const location_t *l = c->location;
     Catalog__Catalog next = *c->at;
@@ -343,9 +368,7 @@ err_t location_catalog_write(location_catalog_t *c, why_t *why) {
         err = restic_catalog_write(&restic, next.number, msg_pack(l->arena, &next.base),
                                    &next.snapshot, why);
     if (err) return why_wrap(why, err, "write the catalog");
-    next.place = volume_coverage_place(l->arena, l->url);
     *c->at = next;
-    const bytes_t packed = msg_pack(l->arena, &next.base);
-    (void)!fs_replace(own_path(l), packed.at, packed.len, 0600, NULL);
+    keep_own(l, c->at);
     return ERR_OK;
 }

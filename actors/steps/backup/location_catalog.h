@@ -26,6 +26,8 @@ typedef struct {
 
 // Returns the catalog that this master has written last, or an empty one.
 Catalog__Catalog *location_catalog_last(const location_t *l);
+// The same, after it has fetched a later one that another master has written.
+Catalog__Catalog *location_catalog_current(const location_t *l);
 // The summary is empty if the cluster has none of this location.
 err_t location_catalog_ask_summary(const location_t *l, backup_summary_t *ret, why_t *why) MUST_USE;
 

@@ -2,7 +2,6 @@
 #include "actors/machine/backup/backup_config.h"
 #include "actors/machine/backup/backup_folder.h"
 #include "actors/shared/status/covered_volumes.h"
-#include "actors/steps/backup/backup_file.h"
 #include "actors/steps/backup/backup_part.h"
 #include "actors/steps/backup/catalog_access.h"
 #include "runtime/api/helpers/troupe/operation.h"
@@ -23,9 +22,25 @@ static const char *path_of(arena_t *arena, const topology_vars_t *vars, const ch
     return arena_printf(arena, "%s/%.200s", folder_of(arena, vars), name);
 }
 
-// No Backup has a '_' in its name.
-static const char *variables_of(arena_t *arena, const char *name) {
-    return arena_printf(arena, "restore_%s", name);
+// The verb leaves its variables there, which may have the password.
+static const char *variables_of(arena_t *arena, const topology_vars_t *vars, const char *name) {
+    return arena_printf(arena, "%s/backup-restore_%.192s.env", vars->run, name);
+}
+
+static err_t save_variables(arena_t *arena, const char *path, why_t *why) {
+    text_t all = {.arena = arena};
+    for (char **at = environ; *at; at++) text_addn(&all, *at, strlen(*at) + 1);
+    return fs_replace_unsynced(path, text_str(&all), all.len, 0600, why);
+}
+
+static void load_variables(arena_t *arena, const char *path) {
+    text_t all = {.arena = arena};
+    if (fs_read(path, CONTENT_MAX_BYTES, &all, NULL)) return;
+    for (char *at = all.at, *value; at && at < all.at + all.len; at = value + strlen(value) + 1) {
+        value = at + strcspn(at, "=");
+        if (*value) *value++ = 0;
+        (void)setenv(at, value, true);
+    }
 }
 
 static err_t write_content(arena_t *arena, const topology_vars_t *vars, const char *name,
@@ -37,12 +52,12 @@ static err_t write_content(arena_t *arena, const topology_vars_t *vars, const ch
 
 err_t part_steps_hand_over(arena_t *arena, const topology_vars_t *vars, const char *name,
                            const Steps__PartContent *content, why_t *why) {
-    const err_t err = backup_file_save_environment(arena, vars, variables_of(arena, name), why);
+    const err_t err = save_variables(arena, variables_of(arena, vars, name), why);
     return err ? err : write_content(arena, vars, name, content, why);
 }
 
 void part_steps_remove(arena_t *arena, const topology_vars_t *vars, const char *name) {
-    (void)unlink(backup_file_environment(arena, vars, variables_of(arena, name)));
+    (void)unlink(variables_of(arena, vars, name));
     (void)unlink(path_of(arena, vars, name));
 }
 
@@ -151,7 +166,7 @@ static err_t run_step(const node_step_t *step, const topology_vars_t *vars, why_
     err_t err = read_content(step, vars, &content, why);
     if (err) return err;
     if (action == STEPS__STEP__ACTION__READ_PART) return read_page(step, content, why);
-    (void)backup_file_load_environment(step->arena, vars, variables_of(step->arena, name));
+    load_variables(step->arena, variables_of(step->arena, vars, name));
     err = open_location(step, vars, content->location, &location, why);
     if (err) return err;
     assert(location.vars);

@@ -3,7 +3,7 @@
 // DATA/restores/NAME has the objects that the restore takes from a backup, and a location that the
 // verb has named. Only root can read it, and it is deleted at the restore's end. So the object
 // needs no key and no password, and the restore goes on after a reboot. The variables of the verb
-// are kept in the run folder, as for a backup.
+// are kept in the run folder.
 #pragma once
 #include "actors/machine/topology/topology.h"
 #include "actors/shared/operations/node_step.h"

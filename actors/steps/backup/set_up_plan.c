@@ -98,9 +98,7 @@ static backup_env_t next_secrets(arena_t *arena, const set_up_input_t *in, const
 
 // ---- the options --------------------------------------------------------------------------------
 static bool is_of_set_up(const setting_t *s) {
-    static const char *const of_machine[] = {"dir", "hook", "location"};
-    return role_or_backup(s->role) == &backup_role &&
-           !str_list_has(of_machine, LENGTH_OF(of_machine), setting_option(s));
+    return role_or_backup(s->role) == &backup_role && backup_config_is_of_set_up(setting_option(s));
 }
 
 bool set_up_plan_flag_at(size_t index, option_t *ret_option) {
@@ -207,6 +205,10 @@ err_t set_up_plan(arena_t *arena, const set_up_input_t *in, backup_set_up_t *ret
         return why_set(why, ERR_USAGE,
                        "other users can read a password in an argument. Write the address "
                        "as " BACKUP_ENV_LOCATION " into the file of --from");
+    // For restic, nothing after the colon is the home folder, but "/cluster" would follow it.
+    if (in->location && has_prefix(location, "sftp:") && has_suffix(in->location, ":") &&
+        !has_same_address(in, location))
+        location = arena_printf(arena, "%s.", location);
     const char *mistake = in->given.mistake ? in->given.mistake : location_url_mistake(location);
     if (mistake) return why_set(why, ERR_USAGE, "%s", mistake);
     *ret = (backup_set_up_t){.was_made = true,

@@ -5,6 +5,8 @@
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
+#include <errno.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 enum { TRIAL_MS = 2 * 60 * 1000 };
@@ -23,6 +25,24 @@ static err_t check_owner(const set_up_trial_t *t, restic_snapshots_t all, why_t 
     return err;
 }
 
+// A snapshot with this tag is no backup. Deleting takes a lock that excludes a running backup, so
+// only an empty repository is tried.
+static err_t try_rights(const restic_t *restic, why_t *why) {
+    restic_t writer = *restic;
+    restic_result_t result;
+    const char *id;
+    CLEANUP(close_fdp) int text = writer.input_fd = memfd_create("trial", MFD_CLOEXEC);
+    if (pwrite(text, "trial\n", strlen("trial\n"), 0) < 0)
+        return why_errno(why, errno, "make a file in memory");
+    err_t err = restic_run(&writer, RESTIC_WORDS("backup", "--json", "--stdin", "--tag", "trial"),
+                           &result, why);
+    if (!err) err = restic_snapshots_new_id(restic->arena, result.output, &id, why);
+    if (!err) err = restic_snapshots_forget(restic, RESTIC_WORDS(id), why);
+    if (err != ERR_FORBIDDEN) return err;
+    puts(NODE_STEP_PROGRESS "The server refuses to delete, so old copies stay. Watch its room.");
+    return ERR_OK;
+}
+
 err_t set_up_trial_on_master(const set_up_trial_t *t, bool *ret_has_backups, why_t *why) {
     restic_t restic;
     restic_snapshots_t all = {0};
@@ -37,7 +57,7 @@ err_t set_up_trial_on_master(const set_up_trial_t *t, bool *ret_has_backups, why
     // This command writes and deletes a lock.
     if (!err) err = restic_run(&restic, RESTIC_WORDS("cat", "config"), NULL, why);
     *ret_has_backups = all.len || all.unread;
-    return err;
+    return err || *ret_has_backups ? err : try_rights(&restic, why);
 }
 
 static err_t try_node(const set_up_trial_t *t, const char *node, const char *mark, why_t *why) {

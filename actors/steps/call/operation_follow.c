@@ -71,6 +71,7 @@ err_t operation_follow_create(operation_follower_t *f, why_t *why) {
     request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
     const err_t err =
         admin_ask(f->client, f->arena, &request.base, &api__reply__descriptor, &reply, why);
+    f->may_run = !err || err_is_retryable(err) || err == ERR_TIMEOUT;
     return err ? why_wrap(why, err, "create %s", operation_name(f->arena, f->op)) : ERR_OK;
 }
 
@@ -121,7 +122,7 @@ static void show_volumes(const operation_follower_t *f, const Operations__Operat
         const bool has_failed =
             f->kind == &backup_kind && streq(or_empty(v->state), OPERATION_FAILED);
         const bool is_known = i < old->n_volumes && msg_equal(&old->volumes[i]->base, &v->base);
-        if (!is_known && !is_empty(v->message) && (has_failed || !f->is_quiet))
+        if (!is_known && !is_empty(v->message))
             printf("%s: %s%s\n", v->claim, has_failed ? "FAILED: " : "", v->message);
     }
 }
@@ -134,13 +135,12 @@ void operation_follow_show(operation_follower_t *f, const Operations__OperationS
     if (f->kind != &restore_kind) show_volumes(f, status);
     for (size_t i = old->n_notes; i < status->n_notes; i++) puts(status->notes[i]);
     if (f->show) f->show(f, status);
-    if (!f->is_quiet && !is_empty(status->waitingfor) &&
-        !streq(status->waitingfor, or_empty(old->waitingfor))) {
+    if (!is_empty(status->waitingfor) && !streq(status->waitingfor, or_empty(old->waitingfor))) {
         printf("Waiting for %s.\n", status->waitingfor);
         if (f->explain_wait) f->explain_wait(f, status);
     }
     f->op->status = msg_dup(f->arena, &status->base);
-    const Operations__OperationStep *step = f->is_quiet ? NULL : operation_running_step(f->op);
+    const Operations__OperationStep *step = operation_running_step(f->op);
     const bool has_news =
         step && !is_empty(step->message) && !(was && msg_equal(&was->base, &step->base));
     if (has_news && !isatty(STDERR_FILENO))
@@ -199,6 +199,7 @@ static err_t follow(operation_follower_t *f, why_t *why) {
         if (is_empty(operation_status(f->op)->phase) &&
             clock_monotonic_ms() > began_ms + f->start_within_ms) {
             err = admin_delete(f->client, f->arena, f->kind, "", f->op->metadata->name, NULL);
+            f->may_run = err != ERR_OK;
             return why_set(why, ERR_TIMEOUT, "no controller has begun %s, which %s", name,
                            err ? "may still run" : "is deleted");
         }

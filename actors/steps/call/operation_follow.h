@@ -11,7 +11,6 @@ typedef struct operation_follower {
     client_t *client;
     const kind_t *kind;
     operation_t *op;         // as last seen, in the arena
-    bool is_quiet;           // only failures are printed
     int64_t start_within_ms; // a controller must take it up within this time
     int64_t pause_ms;        // the operation itself may keep the API away for so long
     // Prints the lines of one kind, while `op` still has the status before. It may be NULL.
@@ -19,6 +18,7 @@ typedef struct operation_follower {
     // Prints advice below the line "Waiting for …". It may be NULL.
     void (*explain_wait)(struct operation_follower *f, const Operations__OperationStatus *next);
     bool has_bar;
+    bool may_run;      // its object was created, or may have been, and is not known to be deleted
     bool is_cancelled; // its object was seen so
 } operation_follower_t;
 
@@ -29,7 +29,7 @@ operation_t *operation_follow_new(arena_t *arena, const kind_t *kind, ProtobufCM
 const atomic_bool *operation_follow_signals(void);
 err_t operation_follow_create(operation_follower_t *f, why_t *why) MUST_USE;
 // Returns when the operation has ended, or only waits to release something. ERR_TIMEOUT: it has not
-// begun within `start_within_ms`, and is deleted.
+// begun within `start_within_ms`; see `may_run`.
 err_t operation_follow(operation_follower_t *f, why_t *why) MUST_USE;
 // Prints how this status differs from that of `f->op`, which then gets it.
 void operation_follow_show(operation_follower_t *f, const Operations__OperationStatus *status);

@@ -7,6 +7,7 @@
 #include "actors/machine/compare/wanted_world_read.h"
 #include "actors/machine/topology/role.h"
 #include "actors/shared/command/client_scheme.h"
+#include "actors/steps/upgrade/upgrade_backups.h"
 #include "actors/steps/upgrade/upgrade_network.h"
 #include "actors/steps/upgrade/upgrade_servers.h"
 #include "runtime/base/fs.h"
@@ -111,6 +112,7 @@ static void find_on_master(arena_t *arena, const topology_t *t, text_t *findings
     if (!err) err = ask_if_older(client, arena, &is_older, &why);
     if (is_older) find_logins(arena, t, findings);
     if (is_older) err = find_in_objects(client, arena, findings, &why);
+    if (is_older && !err) err = upgrade_backups_check(client, arena, &t->vars, findings, &why);
     client_destroy(&client);
     if (err)
         text_addf(findings,

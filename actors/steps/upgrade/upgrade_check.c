@@ -24,7 +24,8 @@ static err_t check_member(const store_ops_t *o, arena_t *arena, why_t *why) {
     const char *why_not = status_why_not_stop(arena, &status);
     if (!why_not) why_not = status.copies.syncing;
     for (size_t i = 0; !why_not && i < status.operations.len; i++)
-        if (status.operations.at[i]->base.descriptor == upgrade_kind.type)
+        if (status.operations.at[i]->base.descriptor == upgrade_kind.type ||
+            status.operations.at[i]->base.descriptor == backup_kind.type)
             why_not = operations_status_describe(arena, status.operations.at[i]);
     if (why_not)
         return why_set(why, ERR_UNAVAILABLE, "do not restart this machine now: %s", why_not);

@@ -1,15 +1,17 @@
 // cmd_backup - writes one file from which `troupe restore` brings the cluster back, or has the
 // cluster make a whole backup.
 #include "actors/shared/volumes/local_volume.h"
-#include "actors/steps/backup/backup_alone.h"
 #include "actors/steps/backup/backup_file.h"
 #include "actors/steps/backup/backup_listing.h"
-#include "actors/steps/backup/backup_turn.h"
+#include "actors/steps/backup/backup_local.h"
+#include "actors/steps/backup/policy_sync.h"
+#include "actors/steps/call/operation_follow.h"
 #include "actors/steps/call/step_client.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/set_up_verb.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/log.h"
+#include <signal.h>
 #include <unistd.h>
 
 enum { START_MS = 20 * 1000 }; // longer than the election of another leader
@@ -18,7 +20,7 @@ enum { WORDS_MAX = 256 };
 typedef struct {
     store_ops_t ops;
     const char *repository, *location;
-    bool lists, verifies, accepts_loss, is_scheduled, repeats_hook;
+    bool lists, verifies, accepts_loss, is_scheduled, repeats_hook, syncs;
     bool sets_up; // only for the help
 } backup_flags_t;
 
@@ -39,60 +41,88 @@ static const option_t options[] = {
     VARS_FOLDER_OPTIONS(backup_flags_t, ops.vars),
     {"scheduled", 0, OPTION_FLAG, offsetof(backup_flags_t, is_scheduled), NULL, NULL},
     {"repeat-hook", 0, OPTION_FLAG, offsetof(backup_flags_t, repeats_hook), NULL, NULL},
+    {"sync", 0, OPTION_FLAG, offsetof(backup_flags_t, syncs), NULL, NULL},
     {"help", 'h', OPTION_FLAG, offsetof(backup_flags_t, ops.help), NULL, "this text"},
     {NULL},
 };
 
-// Returns true if a Backup of this master has not recorded its outcome yet.
-static bool is_under_way(const operation_follower_t *f, const char *node) {
-    admin_list_t all = {0};
-    if (admin_list(f->client, f->arena, &backup_kind, NULL, "", &all, NULL)) return false;
-    for (size_t i = 0; i < all.len; i++) {
-        const operation_t *op = (const operation_t *)all.at[i];
-        if (streq(or_empty(operation_status(op)->node), node) && !operation_has_ended(op) &&
-            !streq(or_empty(op->status->phase), OPERATION_RELEASING))
-            return true;
-    }
-    return false;
+// ---- the timer ----------------------------------------------------------------------------------
+static err_t sync_policy(arena_t *arena, const store_ops_t *ops, why_t *why) {
+    CLEANUP(client_destroy) client_t *client = NULL;
+    const err_t err = admin_connect(&ops->vars, 0, &client, why);
+    return err ? err : policy_sync_run(arena, ops, client, why);
 }
 
-static err_t create(operation_follower_t *f, const backup_flags_t *flags, why_t *why) {
+// The timer repeats a sync soon after a failure, which would fill the log. `troupe status` names a
+// policy that is missing.
+static err_t run_for_timer(arena_t *arena, const backup_flags_t *flags, why_t *why) {
+    const char *summary;
+    if (flags->syncs) exit(sync_policy(arena, &flags->ops, why) != ERR_OK);
+    const err_t err =
+        backup_local_run(arena, &flags->ops.vars,
+                         flags->repeats_hook ? BACKUP_LOCAL_HOOK : BACKUP_LOCAL_SCHEDULED, &summary,
+                         why);
+    log_set_level(LOG_LEVEL_INFO);
+    if (*summary) log_info("backup", "%s", summary);
+    return err;
+}
+
+// ---- a typed backup -----------------------------------------------------------------------------
+// A mistake in the settings ends no hold. The Backup names it, and what else keeps them from being
+// adopted is printed.
+static err_t prepare_cluster(const operation_follower_t *f, const backup_flags_t *flags,
+                             why_t *why) {
     const topology_vars_t *vars = &flags->ops.vars;
+    backup_config_t config;
+    why_t cause;
     const Steps__Report *report;
-    err_t err = step_client_call((step_client_t){.arena = f->arena, .vars = vars},
-                                 local_volume_step(f->arena, vars->node, STEPS__STEP__ACTION__STOP),
-                                 &report, why);
-    if (!err && !flags->is_scheduled)
-        err = backup_file_save_environment(f->arena, vars, f->op->metadata->name, why);
-    return err ? err : operation_follow_create(f, why);
+    if (!backup_config_read(f->arena, vars, &config, NULL)) {
+        const err_t err = policy_sync_run(f->arena, &flags->ops, f->client, &cause);
+        if (err && err != ERR_UNSUPPORTED)
+            printf(NODE_STEP_PROGRESS "the cluster has not got this master's settings: %s\n",
+                   cause.text);
+        if (!flags->verifies && policy_sync_resume(f->arena, vars, f->client, why))
+            return ERR_UNAVAILABLE;
+    }
+    return step_client_call((step_client_t){.arena = f->arena, .vars = vars},
+                            local_volume_step(f->arena, vars->node, STEPS__STEP__ACTION__STOP),
+                            &report, why);
+}
+
+// Only the cluster works on the repository and on volumes, so this cannot meet a Backup there.
+static err_t write_without_cluster(arena_t *arena, const backup_flags_t *flags, why_t *why) {
+    const char *cause = arena_strdup(arena, why->text), *summary;
+    backup_config_t config;
+    if (flags->verifies) return ERR_UNAVAILABLE;
+    printf("This command writes only the file, because the cluster cannot make the backup: %s\n",
+           cause);
+    (void)signal(SIGINT, SIG_DFL);
+    (void)signal(SIGTERM, SIG_DFL);
+    err_t err = backup_local_run(arena, &flags->ops.vars, BACKUP_LOCAL_TYPED, &summary, why);
+    if (*summary) puts(summary);
+    if (!err) err = backup_config_read(arena, &flags->ops.vars, &config, why);
+    if (err || is_empty(config.location)) return err;
+    return why_set(why, ERR_UNAVAILABLE, "nothing has gone to the backup repository: %s", cause);
 }
 
 static err_t back_up(operation_follower_t *f, const backup_flags_t *flags, why_t *why) {
-    const topology_vars_t *vars = &flags->ops.vars;
     client_t *store = NULL;
     err_t err = store_connect(&flags->ops, &store, why); // its errors name the machine to use
     client_destroy(&store);
-    if (err && flags->is_scheduled) backup_file_record(vars, why->text);
     if (err) return err;
-    if (!flags->is_scheduled) (void)operation_follow_signals();
-    err = admin_connect(vars, 0, &f->client, why);
-    if (!err && flags->repeats_hook && is_under_way(f, vars->node)) return ERR_OK;
-    if (!err && flags->is_scheduled && !backup_turn_take(f, vars)) return ERR_OK;
-    if (!err) err = create(f, flags, why);
-    if (flags->is_scheduled) backup_turn_release(f, vars);
+    const atomic_bool *is_interrupted = operation_follow_signals();
+    err = admin_connect(&flags->ops.vars, 0, &f->client, why);
+    if (!err) err = prepare_cluster(f, flags, why);
+    if (!err) err = operation_follow_create(f, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
-    if (f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");
-    printf("This command makes the backup itself, because the cluster cannot: %s\n", why->text);
-    (void)unlink(backup_file_environment(f->arena, vars, f->op->metadata->name));
-    return backup_alone_run(f, vars, why);
+    if (*is_interrupted || f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");
+    return write_without_cluster(f->arena, flags, why);
 }
 
 static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const char **ret_summary,
                            why_t *why) {
     Operations__BackupSpec *spec = msg_new(arena, &operations__backup_spec__descriptor);
     spec->node = flags->ops.vars.node;
-    spec->has_scheduled = spec->scheduled = flags->is_scheduled;
-    spec->has_reusefile = spec->reusefile = flags->repeats_hook;
     spec->has_verifyonly = spec->verifyonly = flags->verifies;
     location_t location;
     err_t err = flags->accepts_loss || flags->verifies
@@ -103,17 +133,12 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     if (err) return err;
     operation_follower_t f = {.arena = arena,
                               .kind = &backup_kind,
-                              .op = operation_follow_new(arena, &backup_kind, &spec->base,
-                                                         flags->is_scheduled ? "schedule"
-                                                                             : "command"),
-                              .is_quiet = flags->is_scheduled,
+                              .op =
+                                  operation_follow_new(arena, &backup_kind, &spec->base, "command"),
                               .start_within_ms = START_MS};
     err = back_up(&f, flags, why);
     const Operations__OperationStatus *status = operation_status(f.op);
     client_destroy(&f.client);
-    if (flags->is_scheduled) backup_turn_record(&f, &flags->ops.vars);
-    if (operation_has_ended(f.op))
-        (void)unlink(backup_file_environment(arena, &flags->ops.vars, f.op->metadata->name));
     for (size_t i = status->n_steps; i-- > 0;) { // the first one has the summary
         const Operations__StepResult *result = status->steps[i]->result;
         if (!result || is_empty(result->note)) continue;
@@ -123,6 +148,7 @@ static err_t run_operation(arena_t *arena, const backup_flags_t *flags, const ch
     return err;
 }
 
+// ---- the verb -----------------------------------------------------------------------------------
 // These change nothing in the cluster, so they also work on an empty machine.
 static err_t read_location(arena_t *arena, const backup_flags_t *flags, const char *const *words,
                            size_t len, why_t *why) {
@@ -182,18 +208,12 @@ err_t cmd_backup(int argc, char **argv, why_t *why) {
     err = admin_vars_complete(&arena, &flags.ops.vars, why);
     if (!err && (flags.lists || flags.repository))
         return read_location(&arena, &flags, words, len, why);
+    if (!err && flags.is_scheduled) return run_for_timer(&arena, &flags, why);
     const char *named = words[0];
     if (!err && named) err = confirm_name(&arena, &flags.ops, named, why);
     if (err) return err;
-    err = named && !flags.repeats_hook
-              ? backup_file_write_named(&arena, &flags.ops, named, false, &summary, why)
-              : run_operation(&arena, &flags, &summary, why);
-    if (err || !summary) return err;
-    if (!flags.is_scheduled) {
-        puts(summary);
-        return ERR_OK;
-    }
-    log_set_level(LOG_LEVEL_INFO);
-    log_info("backup", "%s", summary);
-    return ERR_OK;
+    err = named ? backup_file_write_named(&arena, &flags.ops, named, false, &summary, why)
+                : run_operation(&arena, &flags, &summary, why);
+    if (!err && summary) puts(summary);
+    return err;
 }

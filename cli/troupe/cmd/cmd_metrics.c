@@ -45,27 +45,33 @@ static err_t print(client_t *client, arena_t *arena, why_t *why) {
     return ERR_OK;
 }
 
-static void print_backup(arena_t *arena, const char *data) {
+// With a repository, each master shows the outcome of the cluster's backups.
+static void print_backup(arena_t *arena, const char *data, const Operations__BackupPolicy *policy) {
     last_start_t last;
     if (last_start_load(arena, data, &last, NULL) || !last.topology) return;
-    backup_entry_t backup = backup_last(arena, &last.vars);
-    if (backup.path)
+    int64_t made_ms = backup_last(arena, &last.vars).made_wall_ms;
+    bool has_failed = !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run));
+    if (policy && policy->status && policy->status->lastsenttime)
+        made_ms = time_wall_ms(policy->status->lastsenttime);
+    if (policy) has_failed |= policy_status_has_failed(policy);
+    if (made_ms)
         printf("# TYPE troupe_backup_timestamp_seconds gauge\n"
                "troupe_backup_timestamp_seconds{node=\"%s\"} %lld\n",
-               last.vars.node, (long long)(backup.made_wall_ms / 1000));
+               last.vars.node, (long long)(made_ms / 1000));
     printf("# TYPE troupe_backup_failed gauge\ntroupe_backup_failed{node=\"%s\"} %d\n", last.vars.node,
-               !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run)));
+           has_failed);
 }
 
 // A master that cannot be asked has a problem, too.
-static void print_problems(arena_t *arena, const metrics_t *m) {
+static void print_status(arena_t *arena, const metrics_t *m, bool has_api) {
     store_ops_t ops = {.vars = {.data = m->data, .run = m->run}};
     if (m->socket) ops.vars.run = dirname(arena_strdup(arena, m->socket));
-    cluster_status_t status;
+    cluster_status_t status = {0};
     problems_t problems;
     why_t why;
     text_t text = {.arena = arena};
     (void)!status_query_problems(&ops, arena, &status, &problems, &why);
+    if (has_api) print_backup(arena, m->data ? m->data : "/var/lib/troupe", status.policy);
     problems_print_metric(&problems, &text);
     fputs(text_str(&text), stdout);
 }
@@ -88,10 +94,9 @@ err_t cmd_metrics(int argc, char **argv, why_t *why) {
     e = client_new(&to, &client, why);
     if (!e) {
         e = print(client, &arena, why);
-        if (!e) print_backup(&arena, m.data ? m.data : "/var/lib/troupe");
         client_destroy(&client);
     }
-    print_problems(&arena, &m);
+    print_status(&arena, &m, !e);
     arena_done(&arena);
     return e;
 }

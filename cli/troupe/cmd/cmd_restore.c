@@ -38,6 +38,7 @@
 #include "actors/machine/topology/successor_file.h"
 #include "actors/shared/volumes/lost_paths.h"
 #include "actors/steps/backup/location_files.h"
+#include "actors/steps/backup/policy_sync.h"
 #include "actors/store/disk_actor.h"
 #include "cli/troupe/cmd.h"
 #include "cli/troupe/operations/restore_verb.h"
@@ -397,9 +398,22 @@ static err_t write_machine(const restore_job_t *job, why_t *why) {
 
 static void print_location_advice(arena_t *arena, const topology_vars_t *vars) {
     backup_config_t config;
-    if (backup_hold_is_here(arena, vars) && !backup_config_read(arena, vars, &config, NULL) &&
-        !is_empty(config.location))
-        puts("\nNo backup goes to backupLocation yet. " BACKUP_HOLD_ADVICE);
+    if (backup_hold_is_here(arena, vars, NULL) && !backup_config_read(arena, vars, &config, NULL) &&
+        !(is_empty(config.location) && is_empty(config.hook)))
+        puts("\nNo backup goes to backupLocation or backupHook yet. " BACKUP_HOLD_ADVICE);
+}
+
+// After a failure the timer of this master repeats it, and its file holds meanwhile.
+static void suspend_policy(const restore_job_t *job) {
+    constexpr int64_t CONNECT_MS = INT64_C(60) * 1000;
+    CLEANUP(client_destroy) client_t *client = NULL;
+    const topology_vars_t *vars = &job->ops->vars;
+    backup_set_up_t set_up;
+    why_t why;
+    if (backup_hold_is_here(job->arena, vars, NULL) &&
+        !backup_set_up_read(job->arena, vars, &set_up, &why) && set_up.env.location &&
+        !admin_connect(vars, CONNECT_MS, &client, &why))
+        (void)!policy_sync_store(job->arena, vars, client, &set_up, &why);
 }
 
 static err_t restore(const restore_job_t *job, why_t *why) {
@@ -421,7 +435,7 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
     close_fdp(&lock);
     if (!err) err = successor_start(s, job->topology, why);
-    if (!err) err = backup_hold_share(job->arena, vars, why);
+    if (!err) suspend_policy(job);
     if (!err) print_key_advice(job);
     return err;
 }

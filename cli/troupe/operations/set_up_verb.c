@@ -2,6 +2,7 @@
 #include "actors/machine/backup/backup_config.h"
 #include "actors/shared/restic/restic_ssh.h"
 #include "actors/steps/backup/location_files.h"
+#include "actors/steps/backup/policy_sync.h"
 #include "actors/steps/backup/set_up_plan.h"
 #include "actors/steps/backup/set_up_trial.h"
 #include "actors/steps/rotation/shared_value.h"
@@ -22,7 +23,7 @@ enum { INPUT_MAX_BYTES = 128 << 10, PASSWORD_BYTES = 20 };
 
 typedef struct {
     store_ops_t ops;
-    const char *from, *ssh_key, *ssh_host_key;
+    const char *from, *ssh_key, *ssh_host_key, *ca_cert;
     option_values_t settings;
     bool sets_up, ends, forces;
 } set_up_flags_t;
@@ -35,6 +36,8 @@ static const option_t options[] = {
     {"ssh-key", 0, OPTION_STRING, AT(ssh_key), "FILE", "SFTP: a private key without a passphrase"},
     {"ssh-host-key", 0, OPTION_STRING, AT(ssh_host_key), "FILE",
      "SFTP: the server's public key, or what ssh-keyscan prints"},
+    {"ca-cert", 0, OPTION_STRING, AT(ca_cert), "FILE",
+     "HTTPS: the certificate of the server's own CA"},
     {"force", 0, OPTION_FLAG, AT(forces), NULL,
      "go on without masters that are switched off, and nodes that cannot be asked"},
     {"end", 0, OPTION_FLAG, AT(ends), NULL, "end the set-up; the repository keeps its backups"},
@@ -82,6 +85,22 @@ static err_t read_ssh_keys(arena_t *arena, const set_up_flags_t *flags, backup_e
     return ERR_OK;
 }
 
+// Only this machine has the file, so the set-up gets its content, in place of RESTIC_CACERT.
+static err_t read_ca(arena_t *arena, const char *flag, backup_env_t *env, why_t *why) {
+    const char *path = flag ? flag : backup_env_get(env, "RESTIC_CACERT");
+    text_t text;
+    if (is_empty(path)) return ERR_OK;
+    const err_t err = typed_file_read(arena, path, &text, why);
+    if (err) return err;
+    if (!strstr(text_str(&text), "BEGIN CERTIFICATE") || strstr(text.at, "PRIVATE KEY") ||
+        text.len > INPUT_MAX_BYTES / 4)
+        return why_set(why, ERR_USAGE, "%s must have only the certificate of the server's CA",
+                       path);
+    backup_env_set(arena, env, RESTIC_CA, base64_encode(arena, text.at, text.len));
+    backup_env_set(arena, env, "RESTIC_CACERT", "");
+    return ERR_OK;
+}
+
 // A set-up whose text is damaged can be replaced.
 static err_t read_input(arena_t *arena, const set_up_flags_t *flags, set_up_input_t *in,
                         why_t *why) {
@@ -96,6 +115,7 @@ static err_t read_input(arena_t *arena, const set_up_flags_t *flags, set_up_inpu
         in->given = set_up_plan_from_environment(arena, (const char *const *)environ,
                                                  or_empty(in->location ? in->location
                                                                        : in->present.env.location));
+    if (!err) err = read_ca(arena, flags->ca_cert, &in->given, why);
     return err ? err : read_ssh_keys(arena, flags, &in->given, why);
 }
 
@@ -157,8 +177,11 @@ static void print_result(const shared_value_t *v, const set_up_input_t *in,
     const char *override = location_find_override(v->arena, &v->ops->vars);
     const char *former = in->present.env.location;
     puts("# The cluster has the backup repository now. Make the first backup: sudo troupe backup");
+    if (has_prefix(next->env.location, "s3:"))
+        puts("# If the bucket keeps old versions, let them expire: otherwise no room is ever "
+             "freed.");
     if (late) printf("# Not all masters have confirmed that: %s\n", late);
-    if (override) printf("# On this master, %s differs, and wins. Remove it.\n", override);
+    if (override) printf("# On this master, %s differs. Remove it.\n", override);
     if (former && !streq(former, next->env.location))
         printf("# The backups in %s still need the text of the former set-up.\n",
                backup_env_hide_password(v->arena, former));
@@ -205,8 +228,10 @@ static err_t set_up(shared_value_t *v, const set_up_flags_t *flags, const char *
     err = shared_value_set(v, BACKUP_SET_UP_VALUE, value, &late, why);
     if (err) return why_wrap(why, err, "type the command again");
     if (makes_password) (void)unlink(next_password_file(v));
+    err = policy_sync_store(v->arena, &v->ops->vars, v->client, &next, why);
     print_result(v, &input, &next, late, env);
-    return ERR_OK;
+    if (!err || err == ERR_UNSUPPORTED) return ERR_OK;
+    return why_wrap(why, err, "the BackupPolicy is not stored yet; type the command again");
 }
 
 static err_t end_set_up(shared_value_t *v, why_t *why) {
@@ -222,6 +247,7 @@ static err_t end_set_up(shared_value_t *v, why_t *why) {
                         "then need the text that the set-up has printed.",
                         why);
     if (!err) err = shared_value_set(v, BACKUP_SET_UP_VALUE, "", &late, why);
+    if (!err) err = policy_sync_delete(v->arena, v->client, why);
     if (!err) puts("The set-up has ended.");
     if (late) printf("Not all masters have confirmed that: %s\n", late);
     return err;
@@ -243,8 +269,8 @@ err_t set_up_verb_run(int argc, char **argv, why_t *why) {
             "makes one. It prints what to keep\nelsewhere. Type it again to change something, or "
             "to print that text again.",
             options);
-    if (flags.ends &&
-        (location || flags.from || flags.ssh_key || flags.ssh_host_key || flags.settings.len))
+    if (flags.ends && (location || flags.from || flags.ssh_key || flags.ssh_host_key ||
+                       flags.ca_cert || flags.settings.len))
         return why_set(why, ERR_USAGE, "--end takes no repository, credentials or settings");
     CLEANUP(arena_done) arena_t arena = {0};
     CLEANUP(client_destroy) client_t *client = NULL;

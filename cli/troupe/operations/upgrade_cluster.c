@@ -189,6 +189,7 @@ static err_t run(operation_follower_t *f, const store_ops_t *o, bool only_checks
     if (!err) err = operation_follow_create(f, why);
     if (!err && (err = operation_follow(f, why)) != ERR_TIMEOUT) return err;
     if (*is_interrupted || f->is_cancelled) return why_wrap(why, ERR_CANCELLED, "it was given up");
+    if (f->may_run) return why_wrap(why, err, "type the command again");
     printf("This command makes the upgrade itself, because the cluster cannot: %s\n", why->text);
     return run_alone(f, &o->vars, false, why);
 }

@@ -25,6 +25,7 @@ static void watch_all(actor_t *me) {
                                           &persistentvolume_kind,
                                           &persistentvolumeclaim_kind,
                                           &backup_kind,
+                                          &backuppolicy_kind,
                                           &volumemove_kind,
                                           &restore_kind,
                                           &upgrade_kind};

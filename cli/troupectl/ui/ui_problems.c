@@ -92,6 +92,9 @@ static cluster_status_t read_status(actor_t *me) {
         ProtobufCMessage *const *all = read_objects(me, kinds[i], &len, &s.own);
         operations_status_add(&s.operations, arena, all, len);
     }
+    records_t policies = {0}; // a master of 0.4.0 lacks the kind
+    if (ui_objects_read(me, &backuppolicy_kind, &policies) && policies.len)
+        s.policy = (const Operations__BackupPolicy *)policies.at[0]->object;
     return s;
 }
 

@@ -75,7 +75,7 @@ static void backup_validate(const ProtobufCMessage *obj, const ProtobufCMessage 
                             field_errors_t *e) {
     const Operations__BackupSpec *spec = ((const Operations__Backup *)obj)->spec;
     check_operation((const operation_t *)obj, (const operation_t *)old, e);
-    check_name(e, "node", spec->node, spec->scheduled || spec->reusefile);
+    check_name(e, "node", spec->node, spec->reusefile);
     if (spec->verifyonly &&
         (spec->scheduled || spec->reusefile || spec->localonly || spec->n_acceptedlosses))
         tell_forbidden(e, PATH(ROOT, "spec"), "`verifyOnly` goes only with `node`");

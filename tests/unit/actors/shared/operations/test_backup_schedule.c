@@ -1,5 +1,5 @@
 // When backups are due on virtual time, and which master sends them.
-#include "actors/machine/backup/backup_schedule.h"
+#include "actors/shared/operations/backup_schedule.h"
 #include "actors/shared/steps/step_result.h"
 #include "runtime/api/message/msg.h"
 #include <criterion/criterion.h>

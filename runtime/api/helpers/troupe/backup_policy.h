@@ -1,0 +1,25 @@
+// backup_policy - the names in the cluster's one BackupPolicy, and its numbers. Pure.
+#pragma once
+#include "runtime/api/kinds.h"
+#include "troupe/operations.pb-c.h"
+
+#define BACKUP_POLICY_NAME       "cluster"
+// Annotations that a master sets from the set-up of backups:
+#define BACKUP_POLICY_REPOSITORY "troupe.io/repository"      // its address, without a password
+#define BACKUP_POLICY_PLACE      "troupe.io/backup-location" // a hash of that, as Backups have it
+#define BACKUP_POLICY_SET_UP     "troupe.io/set-up"          // what was last taken from it, as JSON
+// "true", with `suspend`: a restore has set that, and nothing may be written to the repository.
+#define BACKUP_POLICY_RESTORED   "troupe.io/restored"
+
+typedef struct {
+    const char *field;
+    int32_t value;
+} backup_policy_number_t;
+
+typedef struct {
+    backup_policy_number_t at[5];
+} backup_policy_retention_t;
+
+backup_policy_retention_t backup_policy_retention(const Operations__BackupPolicySpec *spec);
+int64_t backup_policy_interval_ms(const Operations__BackupPolicySpec *spec); // -1: it is invalid
+bool backup_policy_is_held(const Operations__BackupPolicy *policy);          // `policy` may be NULL
