@@ -30,7 +30,7 @@ typedef struct {
     // The options that come from that set-up, by their keys in backup.yaml; may be NULL.
     const struct node *of_cluster;
     const struct node *of_machine; // those in this master's files that a set-up can have
-    bool is_adopted;               // a master's file has made the set-up
+    bool is_adopted;               // a master's file has made the set-up; see also policy_sync_read
     // See policy_sync_read:
     bool has_policy;
     int64_t utc_offset_s;

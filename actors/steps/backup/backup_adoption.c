@@ -41,14 +41,17 @@ backup_set_up_t backup_adoption_set_up(arena_t *arena, const backup_set_up_t *pr
     bool has_changed = !is_same || !backup_env_has_same_secrets(&present->env, &env);
     for (const config_field_t *f = backup_options; f->key; f++) {
         const node_t *own = node_get(options, f->key), *value = own;
+        if (!backup_config_is_of_set_up(f->key)) continue;
         const node_t *was = is_same ? node_get(present->options, f->key) : nullptr;
         const bool is_plain = own && own->type == NODE_LIST && !own->first;
         if (!own && str_list_has(retention_keys, LENGTH_OF(retention_keys), f->key)) value = was;
         if (is_plain) value = nullptr;
-        const bool differs = !streq(json_of(arena, value), json_of(arena, was));
+        const bool differs = !streq(json_of(arena, value), json_of(arena, was)) ||
+                             (is_plain && !node_get(typed, flag_of(f->key)));
         has_changed |= differs;
         if (value) node_put(arena, next, f->key, node_dup(arena, value));
-        if (own && (is_same ? differs : is_plain))
+        if (differs) node_remove(typed, flag_of(f->key));
+        if (own && differs && (is_same || is_plain))
             node_put(arena, typed, flag_of(f->key),
                      node_str(arena, arena_printf(arena, "%lld", (long long)number)));
     }

@@ -4,6 +4,7 @@
 #include "actors/machine/backup/backup_folder.h"
 #include "actors/machine/backup/backup_hold.h"
 #include "actors/machine/backup/location.h"
+#include "actors/machine/membership/machine_files.h"
 #include "actors/shared/operations/policy_plan.h"
 #include "actors/shared/previous/previous.h"
 #include "actors/shared/status/covered_volumes.h"
@@ -169,6 +170,17 @@ err_t policy_sync_run(arena_t *arena, const store_ops_t *ops, client_t *client, 
 }
 
 // ---- reading ------------------------------------------------------------------------------------
+// The numbers of an only master are all that there were, unless its file has lost them.
+static bool has_all_numbers(arena_t *arena, const topology_vars_t *vars, const backup_config_t *c) {
+    known_machine_t *all = nullptr;
+    size_t len = 0, masters = 0;
+    const char *folder = arena_printf(arena, "%s/machines", vars->config);
+    if (!fs_is_missing(folder) && machine_files_read(arena, folder, &all, &len, nullptr))
+        return false;
+    for (size_t i = 0; i < len; i++) masters += streq(or_empty(all[i].role), "master");
+    return masters <= 1 && (c->has_keep || c->keep_daily || c->keep_weekly || c->keep_monthly);
+}
+
 err_t policy_sync_read(arena_t *arena, const topology_vars_t *vars, backup_config_t *c,
                        why_t *why) {
     const Operations__BackupPolicy *policy = nullptr;
@@ -194,6 +206,7 @@ err_t policy_sync_read(arena_t *arena, const topology_vars_t *vars, backup_confi
     c->utc_offset_s = time_zone_offset_s(zone, clock_wall_ms() / 1000);
     c->typed_options = typed;
     c->has_policy = true;
+    if (has_all_numbers(arena, vars, c)) c->is_adopted = false;
     c->interval_ms = policy_schedule(spec, zone, 0).interval_ms;
     c->keep = spec->keep;
     c->keep_daily = spec->keepdaily;

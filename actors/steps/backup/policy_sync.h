@@ -20,5 +20,6 @@
 [[nodiscard]] err_t policy_sync_resume(arena_t *arena, const topology_vars_t *vars,
                                        client_t *client, why_t *why);
 // Puts the policy's schedule and retention into `config`, if that has the cluster's repository.
+// `is_adopted` stays only if another file may have had higher numbers.
 [[nodiscard]] err_t policy_sync_read(arena_t *arena, const topology_vars_t *vars,
                                      backup_config_t *config, why_t *why);

@@ -7,10 +7,12 @@
 Without UPSTREAM it answers by itself, as a REST server of restic for the folder WORK/bucket.
 The file WORK/fault has "NUMBER KIND". Writing it restarts the count in WORK/count, and that request fails.
 WORK/failed then names it. While WORK/append-only exists, only locks can be deleted.
+With WORK/server.crt and WORK/server.key it speaks HTTPS.
 """
 import http.client
 import json
 import re
+import ssl
 import sys
 import threading
 import time
@@ -56,6 +58,10 @@ class Location(ThreadingHTTPServer):
         super().__init__((address, port), Handler)
         self.work, self.upstream, self.lock = work, upstream, threading.Lock()
         self.count, self.number, self.kind = 0, 0, ""
+        if (work / "server.crt").exists():
+            context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+            context.load_cert_chain(work / "server.crt", work / "server.key")
+            self.socket = context.wrap_socket(self.socket, server_side=True)
 
     def next_fault(self, request: str) -> str:
         with self.lock:

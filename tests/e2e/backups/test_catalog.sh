@@ -36,7 +36,7 @@ await 60 grep 'uses the claim' "$WORK/restore.out"
 ctl patch pod ending -p '{"metadata": {"finalizers": null}}' > /dev/null; wait "${JOBS[-1]}"
 check_text "a restore waits for a pod that is ending" 'REPLACED' "$(< "$WORK/restore.out")"
 mv "$WORK/m1/data/last-backup" "$WORK"
-check_text "a master without a file does not say that the cluster has no backup" 'none yet on this master' "$(t m1 status)"
+check_text "a master without a file does not say that the cluster has no backup" "^backup: .* old, in $NAS" "$(t m1 status)"
 mv "$WORK/last-backup" "$WORK/m1/data"
 
 # ---- losses -------------------------------------------------------------------------------------------------------

@@ -55,13 +55,39 @@ await 60 voters_are 3 || exit 1
 check "and gets the set-up" until_true 30 shows m3 "backupLocation +.$NAS. +the cluster's"
 
 # ---- the schedule
-for h in m1 m2 m3; do t "$h" backup --scheduled > "$WORK/$h.scheduled" & JOBS+=($!); done
-wait "${JOBS[@]: -3}"
-check_text "each master writes its own file" '^1 1 1$' "$(files)"
-check_text "only one sends it" '^1$' "$(sent)"
+edit_policy() { ctl patch backuppolicy cluster --type merge -p "{\"spec\": $1}" 2>&1; } # JSON
+policy() { ctl get backuppolicy cluster -o "jsonpath=$1"; }
+has_ended() { [ "$(policy '{.status.last.phase}')" = "$1" ] && prints_no_line '^$' ctl get backups -o 'jsonpath={range .items[*]}{.status.completionTime}{"\n"}{end}end'; } # PHASE
+gauges() { local h; for h in m1 m2 m3; do troupe $h metrics --data "$WORK/$h/data" --run-dir "$WORK/$h/run" | sed -n "s/^troupe_backup_$1.* //p"; done | xargs; }
+check_text "the policy has the schedule and the retention" '^24h 3 [A-Za-z/_]+ 9$' "$(policy '{.spec.interval} {.spec.hour} {.spec.timeZone} {.spec.keepDaily}')"
+check_text "it refuses an unknown zone" 'unknown time zone' "$(edit_policy '{"timeZone": "Mars/Base"}')"
+check_text "and a retention without a number" 'keepWeekly: Required' "$(edit_policy '{"keepWeekly": null}')"
+has_backup() { ctl get backups -o name | grep schedule-; }
+edit_policy '{"interval": "9s", "hour": null}' > /dev/null; await 60 has_backup; edit_policy '{"interval": "24h"}' > /dev/null
+check "the controller makes a backup" until_true 120 has_ended Succeeded
 check_text "with the volume" '"whole"' "$(snapshots m3 "volumes/$(volume_of a)")"
-for h in m1 m2 m3; do t "$h" backup --scheduled > /dev/null; done
-check_text "nothing more is due in this interval" '^1 1 1 1$' "$(files) $(sent)"
+check_text "all masters show its time" '^([0-9]{10}) \1 \1$' "$(gauges timestamp_seconds)"
+before=$(sent); t m3 backup --scheduled > /dev/null
+check_text "a master's timer writes only its own file" "^1 $before$" "$(files | cut -d ' ' -f 3) $(sent)"
+
+by_hand() { apply_text "{apiVersion: troupe.io/v1, kind: $1, metadata: {name: $2}, spec: {${3:-}}}" && ctl wait --for=condition=Complete "$1/$2" --timeout=300s; } # KIND NAME [SPEC]
+echo 'backupLocation: ""' > "$WORK/m1/config/config.yaml"
+check "an object needs no master's name" by_hand Backup by-hand
+check_text "one that sends nothing leaves it to the next" '^m2$' "$(ctl get backup by-hand -o 'jsonpath={.status.node}')"
+check "so does a Restore" by_hand Restore by-hand 'missingVolumes: true'
+echo '{}' > "$WORK/m1/config/config.yaml"
+mv "$NAS" "$WORK/away"; t m2 backup > /dev/null; await 30 has_ended Failed
+check_text "all masters show the failure of one" '^1 1 1$' "$(gauges failed)"
+check_text "also in status" 'last backup failed: .*is missing' "$(t m3 status)"
+before=$(files); edit_policy '{"interval": "1s"}' > /dev/null
+has_failed_often() { [ "$(policy '{.status.failures}')" -ge 8 ]; }
+check "the next attempts go to the other masters" until_true 120 has_failed_often
+edit_policy '{"suspend": true, "interval": "24h", "hour": 3}' > /dev/null; await 30 has_ended Failed
+check_text "and replace their own files" '^1 1 1$' "$(paste <(xargs -n 1 <<< "$before") <(files | xargs -n 1) | awk '{print $2 - $1}' | xargs)"
+mv "$WORK/away" "$NAS"; t m1 backup > /dev/null; await 30 has_ended Succeeded
+check_text "a good backup of another master ends the failure" '^0 0 0$' "$(gauges failed)"
+check "but not a suspension that a person has chosen" has_problem BackupsSuspended t m3 status
+edit_policy '{"suspend": false, "keepMonthly": 11}' > /dev/null
 check "status has no word on backups or keys" prints_no_line 'backupLocation|set-up|other keys|last backup' t m3 status
 
 # ---- a master is away, and loses its keyring
@@ -70,6 +96,7 @@ check_text "no change is made without a master" 'master m3 is not reachable' "$(
 check_text "unless it is forced" 'NOT tried: node m3' "$(set_up m1 --backup-keep-weekly 2 --force)"
 rm "$WORK/m3/data/pki/keyring"
 t m3 up -d > /dev/null
+check_text "the policy gets it, and keeps what was edited there" '^2 11$' "$(policy '{.spec.keepWeekly} {.spec.keepMonthly}')"
 check "that master gets the change" until_true 60 shows m3 "backupKeepWeekly +2"
 await 60 ctl_on m3 get namespace shop
 check "a rotation" t m2 rotate secrets --timeout "$(limit_s 30)"
@@ -77,11 +104,7 @@ check "keeps the set-up" shows m3 "backupKeepWeekly +2"
 echo "backupLocation: $WORK/own" > "$WORK/m3/config/config.yaml"
 check_text "status names a master that has its own location" "backupLocation in .* differs from the cluster's set-up" "$(t m3 status)"
 check_text "it does not get the cluster's password" 'needs a password' "$(snapshots m3 cluster)"
-echo 'backupInterval: 20s' > "$WORK/m3/config/config.yaml"
-down m3; t m3 up -d > /dev/null
-has_sent_more() { [ "$(sent)" -gt 1 ]; }
-check "a master's timer sends when no other one has" until_true 90 has_sent_more
-down m3; echo '{}' > "$WORK/m3/config/config.yaml"; t m3 up -d > /dev/null
+echo '{}' > "$WORK/m3/config/config.yaml"
 await 60 ctl_on m3 get namespace shop && await 60 ctl wait --for=condition=Ready node --all --timeout=30s
 
 # ---- encryption
@@ -133,6 +156,7 @@ check "nor has the store" finds_nothing grep -alF -- "$(password)" "$WORK/snapsh
 
 # ---- the end of a set-up
 check_text "the set-up ends" 'has ended' "$(set_up m1 --end --yes)"
+check "with its policy" prints_no_line cluster ctl get backuppolicies -o name
 check "a backup is only a file then" t m2 backup
 check "and no keyring has the password" finds_nothing grep -rlF -- "$(password)" "$WORK"/{m1,m2,m3}/data/pki
 
@@ -153,7 +177,10 @@ read -ra line <<< "$(troupe new token create --master --data "$WORK/new/data" --
 cluster m4 join "${line[@]}" --master > /dev/null; await 60 shows m4 "backupLocation +.$LOCATION."
 await 60 ctl_on m4 get node m4
 ctl_on new delete backups --all > /dev/null
-check_text "a master that joins a restored cluster sends no backup" 'cluster was restored' "$(t m4 backup --scheduled)"
+export CTL_HOST=new
+apply_text '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: trial}, spec: {node: m4}}' > /dev/null; await 120 has_ended Failed
+check_text "a master that joins a restored cluster sends no backup" 'cluster was restored' "$(policy '{.status.last.message}')"
+check "and says so" has_problem BackupsHeld t m4 status
 check_text "until one is typed, and the later retention still counts" 'still counts: 30 backups.*verified' "$(t new backup | tr '\n' ' ')"
 
 # ---- the server is rebuilt, with new credentials

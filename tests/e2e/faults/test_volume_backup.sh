@@ -86,6 +86,9 @@ ctl label node w1 disk=ssd > /dev/null
 
 # ---- backups ------------------------------------------------------------------------------------------------------
 check_text "status names the volumes without a backup" 'volumes: +2 in no backup: shop/[ab], shop/[ab]$' "$(t m1 status)"
+check "which is a problem" has_problem BackupLocationMissing t m1 status
+echo 'backupLocation: ""' > "$WORK/m1/config/config.yaml"
+check "unless that is intended" lacks_problem BackupLocationMissing t m1 status
 settings
 check_text "the location needs a password" 'needs a password.*backup.env' "$(t m1 backup)"
 check_text "check tries the location" 'backupLocation: .*needs a password' "$(t m1 check --no-traffic)"
@@ -100,9 +103,7 @@ t m1 backup > "$WORK/backup.out"
 check_text "both claims of the pod are copied" 'shop/[ab]: copied, frozen for.*shop/[ab]: copied.*verified' "$(xargs < "$WORK/backup.out")"
 check_text "status says how old and how near the copies are" '2 in a backup, at most .* old; copies on their volume.s own machine: 2$' "$(t m1 status)"
 echo 'backupKeep: 9' > "$WORK/m1/config/config.yaml"
-check_text "status warns on a master without the location" 'this master has no backupLocation' "$(t m1 status)"
-echo 'backupLocation: ""' > "$WORK/m1/config/config.yaml"
-check "unless that is intended" prints_no_line 'no backupLocation' t m1 status
+check_text "the cluster has adopted the location" "^backup: +[0-9]+s old, in $WORK/nas$" "$(t m1 status)"
 settings
 snapshots() { restic --no-cache -r "$WORK/nas/volumes/$VOLUME" snapshots --json "$@"; }
 RESTIC_PASSWORD=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac 'open sesame' -r | cut -d ' ' -f 1); export RESTIC_PASSWORD
@@ -162,8 +163,9 @@ ctl create -f - > /dev/null << 'Y'
 Y
 is_refused() { fails_with 'no writes' kubectl create --dry-run=server -f - <<< '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: x}}'; }; await 30 is_refused
 said=$(t m1 backup | tr '\n' ' '); ctl delete validatingadmissionpolicybinding refuse > /dev/null
-check_text "a backup is made although its object is refused" 'makes the backup itself.*no writes.*shop/a: copied.*verified' "$said"
-check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$said"
+check_text "a file is written although the object is refused" 'writes only the file.*no writes.*verified.*nothing has gone to the backup repository' "$said"
+await 30 kubectl create --dry-run=server -f - <<< '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: x}}'
+check_text "a pod with commands is not frozen" 'copied, frozen for 0 ms' "$(t m1 backup)"
 check "and its second command runs" in_pod 'grep -x later /a/word'
 check_text "only whole copies are left" '^2 2$' "$(snapshots | jq length) $(snapshots --tag whole | jq length)"
 wait "$mapper"; echo "$WORK/w1/data/volumes/$VOLUME/scribbled" > "$WORK/scribble"
@@ -264,7 +266,9 @@ check_text "the backup that has written the file does not go on" 'Abandoned' "$(
 check_text "a second fetch overwrites nothing" 'shop/a: w1 has its folder' "$(t new restore --volumes)"
 mv "$WORK/new/config/config.yaml" "$WORK/config.away"; echo 'backupKeep: many' > "$WORK/new/config/config.yaml"
 t new backup > /dev/null; mv "$WORK/config.away" "$WORK/new/config/config.yaml" # one that writes no file changes nothing
-check_text "a restored cluster sends no scheduled backup to the location" 'not in backupLocation.*trial' "$(t new backup --scheduled)"
+check "a restored cluster sends no backup, and says so" has_problem BackupsHeld t new status
+apply_text '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: trial}}' > /dev/null; await 120 ctl wait --for=condition=Failed backup/trial
+check_text "also not for an object" 'not in backupLocation.*trial' "$(ctl get backup trial)"
 echo "RESTIC_PASSWORD=$RESTIC_PASSWORD" > "$WORK/new/config/backup.env"
 password=$(printf %s "volumes/$VOLUME" | openssl dgst -sha256 -hmac "$RESTIC_PASSWORD")
 check "the former cluster makes a copy, as after a trial" env RESTIC_PASSWORD="${password##* }" \
@@ -328,7 +332,7 @@ ctl apply -n shop -f - > /dev/null << 'Y'
 {apiVersion: batch/v1, kind: CronJob, metadata: {name: both}, spec: {schedule: '@yearly', suspend: true, jobTemplate: {spec: {template: {spec: {restartPolicy: Never,
  containers: [{name: c, image: busybox}], volumes: [{name: a, persistentVolumeClaim: {claimName: kept}}, {name: b, persistentVolumeClaim: {claimName: newest}}]}}}}}}
 Y
-t new backup --scheduled > /dev/null
+t new backup > /dev/null
 time_of() { # CLAIM
     local volume; volume=$(volume_of "$1")
     RESTIC_PASSWORD=$(printf %s "volumes/$volume" | openssl dgst -sha256 -hmac 'open sesame' -r | cut -d ' ' -f 1) \

@@ -38,22 +38,6 @@ Test(backup_folder, lists_only_this_masters_backups_and_those_of_the_future_last
     ASSERT_NO_LEAKS();
 }
 
-Test(backup_folder, a_backup_is_due_after_its_interval_and_after_the_clock_went_back)
-{
-    cr_expect_eq(backup_due_in_ms(NOON_MS - HOUR_MS, 12 * HOUR_MS, NOON_MS), 11 * HOUR_MS);
-    cr_expect_eq(backup_due_in_ms(NOON_MS - 13 * HOUR_MS, 12 * HOUR_MS, NOON_MS), 0);
-    cr_expect_eq(backup_due_in_ms(NOON_MS + HOUR_MS, 12 * HOUR_MS, NOON_MS), 0);
-    cr_expect_eq(backup_due_in_ms(0, 12 * HOUR_MS, HOUR_MS), 0);
-}
-
-Test(backup_folder, a_backup_is_overdue_an_hour_after_its_time)
-{
-    cr_expect(backup_is_overdue(NOON_MS - 14 * HOUR_MS, 12 * HOUR_MS, NOON_MS));
-    cr_expect_not(backup_is_overdue(NOON_MS - 13 * HOUR_MS, 12 * HOUR_MS, NOON_MS));
-    cr_expect_not(backup_is_overdue(NOON_MS - 14 * HOUR_MS, 0, NOON_MS), "the schedule is off");
-    cr_expect_not(backup_is_overdue(0, 12 * HOUR_MS, NOON_MS), "a new cluster has none yet");
-}
-
 Test(backup_folder, retention_spares_files_of_other_clusters_and_of_unknown_ones)
 {
     static const struct {

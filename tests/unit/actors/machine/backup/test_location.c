@@ -77,7 +77,9 @@ Test(location, a_file_with_too_many_variables_is_refused)
 static err_t open_repository(const char *url, const char *password, int restic_code) {
     restic_t restic;
     restic_snapshots_t all;
-    put("restic", TEXT("#!/bin/sh\n[ $2 != snapshots ] || { echo '[]'; exit %d; }", restic_code));
+    put("restic", TEXT("#!/bin/sh\n[ $1 != version ] || exec echo restic 0.18.0\n"
+                       "[ $2 != snapshots ] || { echo '[]'; exit %d; }",
+                       restic_code));
     err_t err = open_with(url, password);
     if (!err) err = location_cluster(&location, &restic, &why);
     return err ? err : restic_snapshots_open(&restic, &all, &why);

@@ -220,10 +220,11 @@ Test(operation_plan, no_master_stands_in_for_another)
     }
 }
 
-Test(operation_plan, a_backup_names_its_master_if_there_are_several)
+Test(operation_plan, a_backup_without_a_master_takes_one_that_is_ready)
 {
     operation_view_t view = view_without_m1(BACKUP "spec.node=");
-    cr_expect_not_null(strstr(or_empty(run_to_end(&view)->message), "name one in spec.node"));
+    const Operations__OperationStatus *status = run_to_end(&view);
+    cr_expect(streq(status->phase, "Succeeded") && !streq(status->node, "m1"), "%s", status->node);
     view = view_without_m1(BACKUP "spec.node=");
     view.masters++;
     view.masters_len = 1;
@@ -264,9 +265,9 @@ Test(operation_plan, the_other_masters_are_asked_in_turn_for_access_and_delete_n
     cr_expect_str_eq(run_to_end(&view)->phase, "Failed");
 }
 
-Test(operation_plan, no_repository_is_created_with_the_password_of_another_master)
+Test(operation_plan, another_master_gives_the_password_also_for_a_first_copy)
 {
-    static const char *const rows[][2] = {{"r", "m2"}, {"elsewhere", "m1"}};
+    static const char *const rows[][2] = {{"r", "m2"}, {"elsewhere", "m2"}};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         operation_view_t view = view_without_m1(BACKUP COPYING);
         view.cluster.volumes = list_of(
@@ -369,15 +370,13 @@ Test(operation_plan, a_verification_alone_writes_no_file_and_records_no_backup)
     cr_expect_str_eq(operation_status(view.op)->phase, "Succeeded");
 }
 
-Test(operation_plan, a_typed_backup_without_a_file_has_its_environment_deleted)
+Test(operation_plan, a_typed_backup_without_a_file_records_no_outcome)
 {
     static const char *const rows[] = {"spec.cancel=true", WRITING "status.steps[0].state=Failed"};
     for (size_t i = 0; i < LENGTH_OF(rows); i++) {
         operation_view_t view = view_of(arena_printf(
             &arena, BACKUP "metadata.labels[" OPERATION_CREATOR "]=command; %s", rows[i]));
-        const Steps__Step *step = decide(&view).request.step;
-        cr_assert_not_null(step, "row %zu", i);
-        cr_expect(streq(step->node, "m1") && step->backup->keeps_outcome, "row %zu", i);
+        cr_expect_null(decide(&view).request.step, "row %zu", i);
     }
 }
 

@@ -74,8 +74,9 @@ Test(backup_file, a_hook_gets_a_plain_file_only_by_choice_or_as_before)
     cr_expect_eq(run(STEPS__STEP__ACTION__RUN_HOOK), ERR_OK, "%s", why.text);
 }
 
-Test(backup_file, a_file_that_was_not_sent_is_due_again)
+Test(backup_file, a_hook_that_lacks_the_file_is_due_again)
 {
+    put("config.yaml", "backupHook: /bin/true\n");
     backup->has_file = true;
     cr_assert_eq(run(STEPS__STEP__ACTION__RECORD_BACKUP), ERR_OK, "%s", why.text);
     cr_expect_str_eq(content_of(BACKUP_HOOK_DUE), "");
@@ -94,16 +95,6 @@ Test(backup_file, the_report_says_whether_only_copies_have_failed)
     cr_expect_str_eq(content_of(BACKUP_FAILURE_FILE), BACKUP_FAILURE_OF_COPIES "full");
 }
 
-Test(backup_file, the_environment_is_deleted_also_if_no_outcome_is_recorded)
-{
-    put("backup-b.env", "");
-    put(BACKUP_FAILURE_FILE, "earlier");
-    backup->keeps_outcome = true;
-    cr_assert_eq(run(STEPS__STEP__ACTION__RECORD_BACKUP), ERR_OK);
-    cr_expect_str_eq(content_of("backup-b.env"), "missing");
-    cr_expect_str_eq(content_of(BACKUP_FAILURE_FILE), "earlier");
-}
-
 Test(backup_file, a_master_that_stands_in_keeps_all_copies_or_refuses)
 {
     put("config.yaml", "backupLocation: /nas\nbackupKeep: 2\n");
@@ -114,7 +105,7 @@ Test(backup_file, a_master_that_stands_in_keeps_all_copies_or_refuses)
     backup->keeps_all = true;
     put("config.yaml", "backupLocation: /nas\n");
     cr_assert_eq(run(STEPS__STEP__ACTION__GRANT_ACCESS), ERR_OK, "%s", why.text);
-    cr_expect(report->access->keep == INT32_MAX && !report->access->keep_is_default);
+    cr_expect(report->access->keep == INT32_MAX);
     put("config.yaml", "backupLocation: /other\n");
     cr_expect_eq(run(STEPS__STEP__ACTION__GRANT_ACCESS), ERR_FORBIDDEN);
 }

@@ -69,7 +69,8 @@ static const char *run_restic(const char *words) {
 
 Test(cmd_backup, restic_gets_the_repository_and_its_password)
 {
-    put("restic", TEXT("#!/bin/sh\necho $RESTIC_REPOSITORY $RESTIC_PASSWORD $KEY $* > %s/seen\n"
+    put("restic", TEXT("#!/bin/sh\n[ $1 != version ] || exec echo restic 0.18.0\n"
+                       "echo $RESTIC_REPOSITORY $RESTIC_PASSWORD $KEY $* > %s/seen\n"
                        "exit 3",
                        dir));
     cr_assert_eq(setenv("PATH", TEXT("%s:/usr/bin:/bin", dir), 1), 0);
