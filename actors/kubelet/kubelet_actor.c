@@ -15,6 +15,7 @@
 #include "cri/containerd_tasks.pb-c.h"
 #include "cri/google.pb-c.h"
 #include "troupe/devices.pb-c.h"
+#include "troupe/images.pb-c.h"
 #include "troupe/keys.pb-c.h"
 #include "troupe/mounts.pb-c.h"
 #include "troupe/netpol.pb-c.h"
@@ -121,6 +122,7 @@ static const handler_t handlers[] = {
     {&node__container_change__descriptor, kubelet_on_container_change, "runtime test"},
     {&node__network_changed__descriptor, kubelet_on_network_changed, "proxy"},
     {&node__read_image__descriptor, kubelet_on_read_image, "runtime kubelet"},
+    {&images__inventory__descriptor, kubelet_on_image_inventory, "kubelet"},
     {&usage__measure__descriptor, kubelet_on_measure, "apiserver test"},
     {&api__pod_logs__descriptor, kubelet_on_logs, "apiserver test"},
     {&api__pod_exec__descriptor, kubelet_on_exec, "apiserver test"},

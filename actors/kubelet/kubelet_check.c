@@ -134,6 +134,8 @@ static void ask_host(actor_t *me, const Node__NetworkCheckReply *network) {
         kubelet_mirror_finding(me),
         kubelet_list_finding(me),
         kubelet_images_finding(me),
+        kubelet_image_copy_finding(me),
+        kubelet_lone_image_finding(me),
         report_finding(me, BACKUP_FAILURE_FILE, PROBLEM_BACKUP_FAILED,
                        "its last backup has failed" ASK_MASTER),
         report_finding(me, MANIFEST_PROBLEMS_FILE, PROBLEM_MANIFESTS_FAILED,

@@ -48,6 +48,7 @@
     ROW(LOGS, kubelet_logs_module)          \
     ROW(PRESSURE, kubelet_pressure_module)  \
     ROW(IMAGES, kubelet_images_module)      \
+    ROW(SYNC, kubelet_image_sync_module)    \
     ROW(FAULTS, kubelet_pod_faults_module)  \
     ROW(USAGE, kubelet_usage_module)
 
@@ -276,6 +277,11 @@ void kubelet_images_changed(actor_t *me);               // lists them soon
 void kubelet_images_collect(actor_t *me);               // after each measurement of the disk
 Node__HostFinding *kubelet_images_finding(actor_t *me); // NULL: the images can be listed
 bool kubelet_images_are_busy(actor_t *me); // they are being listed, or one is being deleted
+
+// ---- the images of all masters (kubelet_image_sync.c) -------------------------------------------
+void kubelet_on_image_inventory(actor_t *me, const message_t *msg, const void *body);
+Node__HostFinding *kubelet_image_copy_finding(actor_t *me); // NULL: no copy fails
+Node__HostFinding *kubelet_lone_image_finding(actor_t *me); // NULL: other masters have its images
 
 // ---- static pods (kubelet_static.c) -------------------------------------------------------------
 #define KUBELET_MIRROR "kubernetes.io/config.mirror" // annotation of a mirror: the static pod's uid

@@ -2,6 +2,7 @@
 // cri_state.h names the files that handle them.
 #include "actors/kubelet/cri/cri_state.h"
 #include "actors/kubelet/cri/crun_launcher.h"
+#include "actors/kubelet/images/image_folder.h"
 #include "actors/kubelet/network/cni_plugin.h"
 #include "cri/containerd_containers.pb-c.h"
 #include "cri/containerd_snapshots.pb-c.h"
@@ -96,6 +97,14 @@ static void on_read_image(actor_t *me, const message_t *msg, const void *body) {
         actor_reply(me, msg, &part->base);
     else
         actor_fail(me, msg, ERR_NOT_FOUND, "not in the images folder");
+}
+
+// The kubelet sends it after each read of the folder, and needs the plain copies for the next one.
+static void on_outdated(actor_t *me, const message_t *msg, const void *body) {
+    runtime_t *self = actor_state(me);
+    if (!self->registry) return;
+    registry_set_outdated(self->registry, body);
+    (void)unpacker_run(&self->unpacker, me);
 }
 
 static void on_image_part(actor_t *me, const message_t *msg, const void *body) {
@@ -259,7 +268,7 @@ static err_t start_own(actor_t *me, why_t *why) {
     if (err) return err;
     actor_watch_fd(me, registry_fd(self->registry), EPOLLIN);
     master_images_init(&self->master_images, me, self->registry);
-    const char *copies = arena_printf(actor_arena(me), "%s/images-unpacked", a->data_dir);
+    const char *copies = arena_printf(actor_arena(me), "%s/" IMAGE_FOLDER_UNPACKED, a->data_dir);
     registry_set_unpacked_dir(self->registry, copies);
     unpacker_init(&self->unpacker, a->images_dir, copies, TAG_UNPACK);
     (void)unpacker_run(&self->unpacker, me);
@@ -385,6 +394,7 @@ static const handler_t handlers[] = {
     {&node__list_imported__descriptor, on_list_imported, FROM, false},
     {&node__abandon_pulls__descriptor, cri_calls_on_abandon, FROM, false},
     {&node__read_image__descriptor, on_read_image, FROM, false},
+    {&images__outdated__descriptor, on_outdated, FROM, false},
     {&node__image_part__descriptor, on_image_part, NULL, false},
     {&node__probe__descriptor, cri_probes_on_request, FROM, false},
     {&node__heard__descriptor, on_heard, NULL, false},

@@ -69,6 +69,18 @@ static void consider(void *arg, const char *address, const char *process) {
         s->next = kubelet;
 }
 
+const char *master_images_next_master(actor_t *me, const char *after) {
+    master_search_t search = {me, after};
+    actor_each_known(me, "apiserver", consider, &search);
+    return search.next;
+}
+
+bool master_images_is_other_master(actor_t *me, const char *kubelet) {
+    for (const char *master = ""; (master = master_images_next_master(me, master));)
+        if (streq(master, kubelet)) return true;
+    return false;
+}
+
 static void ask(image_fetch_t *f) {
     actor_t *me = f->owner->me;
     Node__ReadImage request = {.base.descriptor = &node__read_image__descriptor,
@@ -84,11 +96,10 @@ static void ask(image_fetch_t *f) {
 
 // Returns false if all masters have been asked.
 static bool ask_next_master(image_fetch_t *f) {
-    master_search_t search = {f->owner->me, or_empty(f->master)};
-    actor_each_known(search.me, "apiserver", consider, &search);
-    if (!search.next) return false;
+    const char *next = master_images_next_master(f->owner->me, or_empty(f->master));
+    if (!next) return false;
     free(f->master);
-    f->master = str_dup(search.next);
+    f->master = str_dup(next);
     ask(f);
     return true;
 }

@@ -18,6 +18,11 @@ typedef struct {
     uint64_t count;
 } master_images_t;
 
+// Returns the address of the next kubelet of another master that is connected, in the actor's
+// arena. Begin with "". NULL: there are no more.
+const char *master_images_next_master(actor_t *me, const char *after);
+bool master_images_is_other_master(actor_t *me, const char *kubelet);
+
 void master_images_init(master_images_t *m, actor_t *me, registry_t *registry);
 // Answers FindInFolder: Heard if a master has the image.
 void master_images_find(master_images_t *m, const message_t *msg, const char *image);

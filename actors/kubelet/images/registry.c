@@ -1,7 +1,9 @@
 #include "actors/kubelet/images/registry.h"
 #include "actors/kubelet/images/docker_archive.h"
+#include "actors/kubelet/images/image_marks.h"
 #include "actors/kubelet/images/unpacker.h"
 #include "actors/shared/volumes/host_data.h"
+#include "runtime/api/message/msg.h"
 #include "runtime/api/tree/node.h"
 #include "runtime/base/hash.h"
 #include "runtime/base/log.h"
@@ -44,6 +46,7 @@ typedef struct {
 typedef struct {
     char *digest, *media_type;
     bool is_installed;
+    int64_t time_ns; // of its archive
 } manifest_ref_t;
 
 struct registry {
@@ -59,6 +62,8 @@ struct registry {
     map_t images;      // whole name -> manifest_ref_t
     map_t blobs;       // "sha256:…" -> place_t
     bool is_installed; // the folder that is being read
+    int64_t time_ns;   // of the archive that is being read
+    image_marks_t removals, outdated;
     registry_source_t source;
 };
 
@@ -107,6 +112,7 @@ static void forget(registry_t *r) {
     }
     map_done(&r->blobs);
     r->blobs = (map_t){0};
+    image_marks_done(&r->removals);
 }
 
 static bool is_hex64(const char *s) {
@@ -149,9 +155,13 @@ static void add_image(registry_t *r, const char *whole, const char *digest, cons
         add_image(r, REGISTRY_CHECK_IMAGE, digest, type);
     if (stand_in) whole = stand_in;
     r->names += whole != NULL;
+    if (whole && !r->is_installed && image_marks_cover(&r->removals, whole, r->time_ns)) {
+        log_info("images", "%s is not used: it was removed, and its archive is older", whole);
+        return;
+    }
     if (!whole || map_get(&r->images, whole) || map_len(&r->images) >= REGISTRY_IMAGES_MAX) return;
     manifest_ref_t *m = NEW(manifest_ref_t);
-    *m = (manifest_ref_t){str_dup(digest), str_dup(type), r->is_installed};
+    *m = (manifest_ref_t){str_dup(digest), str_dup(type), r->is_installed, r->time_ns};
     map_put(&r->images, whole, m);
 }
 
@@ -318,21 +328,29 @@ static int newest_first(const void *a, const void *b) {
     return strcmp(x->path, y->path);
 }
 
-// Of two images with one name, that of the newer file counts.
-static void add_folder(registry_t *r, const char *dir) {
-    VEC(archive_t) all = {0};
-    r->is_installed = dir == r->dirs[2];
-    DIR *d = opendir(dir);
+typedef VEC(archive_t) archives_t;
+
+static void list_archives(const registry_t *r, const char *dir, archives_t *all) {
+    DIR *d = dir ? opendir(dir) : NULL;
     for (const struct dirent *e; d && (e = readdir(d));) {
         if (e->d_name[0] == '.' || (dir != r->dirs[1] && unpacker_ending(e->d_name))) continue;
         archive_t one = {str_printf("%s/%s", dir, e->d_name)};
         (void)stat(one.path, &one.st);
-        vec_push(&all, one);
+        vec_push(all, one);
     }
     if (d) closedir(d);
+}
+
+// Of two images with one name, that of the newer file counts. Both folders may be NULL.
+static void add_folder(registry_t *r, const char *dir, const char *unpacked) {
+    archives_t all = {0};
+    r->is_installed = dir == r->dirs[2];
+    list_archives(r, dir, &all);
+    list_archives(r, unpacked, &all);
     if (all.len) qsort(all.at, all.len, sizeof *all.at, newest_first);
     for (size_t i = 0; i < all.len; i++) {
         size_t names = r->names;
+        r->time_ns = image_time_from_file(all.at[i].st.st_mtim);
         (S_ISDIR(all.at[i].st.st_mode) ? add_layout : add_tar)(r, all.at[i].path);
         if (r->names == names)
             log_warn("images",
@@ -362,16 +380,23 @@ const char **registry_archive_names(arena_t *arena, const char *path) {
 
 // While the folder hangs, its last content counts.
 static void refresh(registry_t *r) {
-    uint64_t state = 0;
     r->hangs = path_probe_folder(r->dirs[0], IMAGES_FOLDER_HANG_MS, &r->hang);
     if (r->hangs) return;
+    uint64_t state = state_of_file(r->dirs[0], IMAGE_REMOVALS_FILE);
     for (size_t i = 0; i < LENGTH_OF(r->dirs); i++)
         if (r->dirs[i]) state += state_of_folder(r->dirs[i]);
     if (state == r->state) return;
     forget(r);
     r->state = state;
-    for (size_t i = 0; i < LENGTH_OF(r->dirs); i++)
-        if (r->dirs[i]) add_folder(r, r->dirs[i]);
+    why_t why;
+    if (image_marks_read(&r->removals, r->dirs[0], &why)) log_warn("images", "%s", why.text);
+    add_folder(r, r->dirs[0], r->dirs[1]);
+    add_folder(r, r->dirs[2], NULL);
+}
+
+static const manifest_ref_t *current_image(const registry_t *r, const char *whole) {
+    const manifest_ref_t *m = map_get(&r->images, whole);
+    return m && !image_marks_cover(&r->outdated, whole, m->time_ns) ? m : NULL;
 }
 
 const char *registry_find_hang(registry_t *r) {
@@ -399,7 +424,7 @@ bool registry_has(registry_t *r, const char *ref) {
     refresh(r);
     char *whole = image_whole_name(ref);
     const char *digest = whole ? strchr(whole, '@') : NULL;
-    bool has = whole && (map_get(&r->images, whole) || (digest && map_get(&r->blobs, digest + 1)));
+    bool has = whole && (current_image(r, whole) || (digest && map_get(&r->blobs, digest + 1)));
     free(whole);
     return has;
 }
@@ -424,7 +449,7 @@ static const node_t *blob_json(const registry_t *r, arena_t *arena, const char *
 
 // `name` is a digest, or for a manifest also an image's whole name.
 static found_t find(const registry_t *r, arena_t *arena, const char *name, bool is_manifest) {
-    const manifest_ref_t *m = is_manifest ? map_get(&r->images, name) : NULL;
+    const manifest_ref_t *m = is_manifest ? current_image(r, name) : NULL;
     if (m)
         return (found_t){map_get(&r->blobs, m->digest), m->digest, m->media_type, m->is_installed};
     const char *type = "application/octet-stream";
@@ -477,6 +502,90 @@ const Node__ImagePart *registry_read(registry_t *r, arena_t *arena,
                                   .size = place->size,
                                   .data = {len, data}};
     return arena_dup(arena, &part, sizeof part);
+}
+
+// ---- describing -------------------------------------------------------------------------------
+enum { INDEX_DEPTH_MAX = 4 };
+
+typedef struct {
+    const registry_t *registry;
+    arena_t *arena;
+    VEC(Images__Blob *) blobs;
+    map_t listed; // the digests of `blobs`
+} blob_walk_t;
+
+// Returns false if the archive lacks the blob, or has only its start. `size` may be NULL.
+static bool list_blob(blob_walk_t *w, const char *digest, const node_t *size) {
+    const place_t *place = map_get(&w->registry->blobs, or_empty(digest));
+    int64_t wanted;
+    if (!place || (size && node_is_int(size, &wanted) && place->size < wanted)) return false;
+    if (map_get(&w->listed, digest)) return true;
+    Images__Blob *blob = msg_new(w->arena, &images__blob__descriptor);
+    blob->digest = arena_strdup(w->arena, digest);
+    blob->size = place->size;
+    map_put(&w->listed, digest, blob);
+    vec_push(&w->blobs, blob);
+    return true;
+}
+
+static bool list_part(blob_walk_t *w, const node_t *descriptor) {
+    return list_blob(w, node_get_str(descriptor, "digest"), node_get(descriptor, "size"));
+}
+
+// Lists a manifest or index, and what the archive has of its parts. Returns true if it is complete
+// for at least one platform.
+static bool list_manifest(blob_walk_t *w, const char *digest, int depth) {
+    if (!digest || depth > INDEX_DEPTH_MAX || map_get(&w->listed, digest)) return false;
+    CLEANUP(arena_done) arena_t arena = {0};
+    const node_t *root = blob_json(w->registry, &arena, digest);
+    if (!root || !list_blob(w, digest, NULL)) return false;
+    const node_t *manifests = node_get(root, "manifests"), *layers = node_get(root, "layers");
+    if (manifests && manifests->type == NODE_LIST) {
+        bool has_platform = false;
+        for (const node_t *one = manifests->first; one; one = one->next) {
+            // An attestation of Docker has the architecture "unknown".
+            const char *architecture = node_get_str(node_get(one, "platform"), "architecture");
+            has_platform |= list_manifest(w, node_get_str(one, "digest"), depth + 1) &&
+                            !streq(or_empty(architecture), "unknown");
+        }
+        return has_platform;
+    }
+    bool is_complete = list_part(w, node_get(root, "config"));
+    for (const node_t *one = layers && layers->type == NODE_LIST ? layers->first : NULL; one;
+         one = one->next)
+        is_complete &= list_part(w, one);
+    return is_complete;
+}
+
+static Images__Image *describe_image(const registry_t *r, arena_t *arena, const char *name,
+                                     const manifest_ref_t *m) {
+    Images__Image *image = msg_new(arena, &images__image__descriptor);
+    image->name = arena_strdup(arena, name);
+    image->time_ns = m->time_ns;
+    image->media_type = arena_strdup(arena, m->media_type);
+    blob_walk_t walk = {.registry = r, .arena = arena};
+    if (list_manifest(&walk, m->digest, 0)) {
+        image->n_blobs = walk.blobs.len;
+        image->blobs = arena_dup(arena, walk.blobs.at, walk.blobs.len * sizeof *walk.blobs.at);
+    }
+    vec_done(&walk.blobs);
+    map_done(&walk.listed);
+    return image;
+}
+
+Images__Image **registry_describe(arena_t *arena, const char *path) {
+    struct stat st = {0};
+    (void)stat(path, &st);
+    registry_t r = {.time_ns = image_time_from_file(st.st_mtim)};
+    if (S_ISDIR(st.st_mode)) add_layout(&r, path);
+    if (S_ISREG(st.st_mode)) add_tar(&r, path);
+    Images__Image **images = ARENA_ARRAY(arena, Images__Image *, map_len(&r.images) + 1);
+    const char *name;
+    void *manifest;
+    for (size_t at = 0, len = 0; map_next(&r.images, &at, &name, &manifest);)
+        images[len++] = describe_image(&r, arena, name, manifest);
+    forget(&r);
+    return images;
 }
 
 // ---- answering --------------------------------------------------------------------------------
@@ -603,12 +712,18 @@ void registry_destroy(registry_t **registry) {
     if (!r) return;
     if (r->daemon) MHD_stop_daemon(r->daemon);
     forget(r);
+    image_marks_done(&r->outdated);
     for (size_t i = 0; i < LENGTH_OF(r->dirs); i++) free(r->dirs[i]);
     free(r);
     *registry = NULL;
 }
 
 void registry_set_unpacked_dir(registry_t *r, const char *dir) { r->dirs[1] = str_dup(dir); }
+
+void registry_set_outdated(registry_t *r, const Images__Outdated *outdated) {
+    image_marks_done(&r->outdated);
+    image_marks_add_all(&r->outdated, outdated->marks, outdated->n_marks);
+}
 
 void registry_set_source(registry_t *r, registry_source_t source) { r->source = source; }
 

@@ -9,12 +9,14 @@
 // is asked and not there is 404: containerd then goes on to the real registry. A second folder can
 // hold images that were installed with the program; those of the first have precedence. Installed
 // images with names of Docker Hub are stand-ins: they are served under image_stand_in_name only.
+// A removed image (image_marks.h) is not served, although its archive may be there.
 //
 // Runs in the owner's loop: watch registry_fd for EPOLLIN, call registry_serve when it is ready and
 // when registry_timeout_ms has passed. Source: OCI distribution spec 1.0 (pull), image layout 1.0.
 #pragma once
 #include "runtime/base/arena.h"
 #include "runtime/base/why.h"
+#include "troupe/images.pb-c.h"
 #include "troupe/node.pb-c.h"
 
 enum {
@@ -37,6 +39,8 @@ err_t registry_new(const char *images_dir, const char *installed_dir, uint16_t p
 char *registry_installed_dir(void) MUST_USE;
 // Names the folder that has plain copies of the compressed archives (unpacker.h).
 void registry_set_unpacked_dir(registry_t *registry, const char *dir);
+// Replaces the list of versions that are not served by their names.
+void registry_set_outdated(registry_t *registry, const Images__Outdated *outdated);
 // Answers the requests for what the folders lack (master_images.h).
 struct MHD_Connection;
 typedef struct {
@@ -69,6 +73,9 @@ const Node__ImportedImages *registry_imported(registry_t *registry, arena_t *are
 const char *registry_find_hang(registry_t *registry);
 // Returns the sorted names of the images in a plain tar file. The list ends with NULL.
 const char **registry_archive_names(arena_t *arena, const char *path);
+// Returns the images of a plain tar file or a layout, with their blobs. The list ends with NULL.
+// Any thread may call it.
+Images__Image **registry_describe(arena_t *arena, const char *path);
 
 // "nginx" -> "docker.io/library/nginx:latest": the whole name of an image. *returned*; NULL: not a
 // name.

@@ -3,16 +3,14 @@
 #include "actors/kubelet/images/registry.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
-#include "runtime/base/hash.h"
 #include "runtime/linux/spawn.h"
-#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { BLOCK_BYTES = 1 << 20, PROGRESS_MS = 200, NAME_SHOWN = 100, MIB_SHIFT = 20 };
+enum { BLOCK_BYTES = 1 << 20, PROGRESS_MS = 200, MIB_SHIFT = 20 };
 enum { UNPACK_TIMEOUT_MS = 60 * 60 * 1000 };
 
 typedef struct {
@@ -99,16 +97,6 @@ static err_t copy_plain(archive_input_t *in, int to, why_t *why) {
 }
 
 // ---- naming -------------------------------------------------------------------------------------
-static const char *file_name_of(arena_t *arena, const char *const *names) {
-    uint64_t hash = 0;
-    for (const char *const *name = names; *name; name++)
-        hash = hash_fnv64a_more(hash, *name, strlen(*name) + 1);
-    char *first = arena_printf(arena, "%.*s", NAME_SHOWN, names[0]);
-    for (char *c = first; *c; c++)
-        if (!isalnum((unsigned char)*c) && (c == first || !strchr(".-", *c))) *c = '_';
-    return arena_printf(arena, "%s-%016llx.tar", first, (unsigned long long)hash);
-}
-
 // An image that has only a tag is named after its file, which here is the number of a descriptor.
 static err_t check_names(const char *source, const char *const *names, int fd, why_t *why) {
     CLEANUP(free_charp) char *nameless = str_printf("docker.io/library/%d:", fd);
@@ -124,17 +112,17 @@ static err_t check_names(const char *source, const char *const *names, int fd, w
 }
 
 // The copy has no name until it is complete, so an interrupted import leaves nothing.
-err_t image_import(arena_t *arena, const char *source, const char *folder, image_import_t *ret,
-                   why_t *why) {
+err_t image_import(arena_t *arena, const char *source, const image_folder_t *folder,
+                   image_import_t *ret, why_t *why) {
     bool is_stdin = streq(source, "-");
     if (is_stdin && isatty(STDIN_FILENO))
         return why_set(why, ERR_USAGE, "standard input is a terminal; name a file");
     CLEANUP(close_fdp) int from = is_stdin ? dup(STDIN_FILENO) : open(source, O_RDONLY | O_CLOEXEC);
     if (from < 0) return why_errno(why, errno, "%s", source);
-    err_t err = fs_make_dirs(folder, 0700, why);
+    err_t err = fs_make_dirs(folder->path, 0700, why);
     if (err) return err;
-    CLEANUP(close_fdp) int to = open(folder, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
-    if (to < 0) return why_errno(why, errno, "write to %s", folder);
+    CLEANUP(close_fdp) int to = open(folder->path, O_TMPFILE | O_RDWR | O_CLOEXEC, 0600);
+    if (to < 0) return why_errno(why, errno, "write to %s", folder->path);
     CLEANUP(free_charp) char *block = mem_new(BLOCK_BYTES);
     archive_input_t in = {is_stdin ? "standard input" : source, from, block};
     err = copy_plain(&in, to, why);
@@ -143,14 +131,25 @@ err_t image_import(arena_t *arena, const char *source, const char *folder, image
     ret->names = registry_archive_names(arena, copy);
     err = check_names(in.name, ret->names, to, why);
     if (err) return err;
-    const char *name = file_name_of(arena, ret->names);
-    const char *part = arena_printf(arena, "%s/.%s", folder, name);
-    ret->path = arena_printf(arena, "%s/%s", folder, name);
-    (void)unlink(part);
-    if (fsync(to) || linkat(AT_FDCWD, copy, AT_FDCWD, part, AT_SYMLINK_FOLLOW) ||
-        rename(part, ret->path))
-        return why_errno(why, errno, "%s", ret->path);
-    return ERR_OK;
+    // The folder is locked only after the long sync.
+    if (fsync(to)) return why_errno(why, errno, "write to %s", folder->path);
+    return image_folder_add_import(folder, arena, to, ret->names, &ret->path, why);
+}
+
+image_folder_t image_import_folder(arena_t *arena, const char *images_dir, const char *data_dir) {
+    return (image_folder_t){.path = images_dir,
+                            .unpacked = arena_printf(arena, "%s/" IMAGE_FOLDER_UNPACKED, data_dir)};
+}
+
+err_t image_import_remove(arena_t *arena, const image_folder_t *folder, const char *const *words,
+                          size_t len, text_t *done, why_t *why) {
+    const char **names = ARENA_ARRAY(arena, const char *, len + 1);
+    for (size_t i = 0; i < len; i++) {
+        CLEANUP(free_charp) char *name = image_whole_name(words[i]);
+        if (!name) return why_set(why, ERR_INVALID, "\"%s\" is no name of an image", words[i]);
+        names[i] = arena_strdup(arena, name);
+    }
+    return image_folder_remove(folder, names, done, why);
 }
 
 err_t image_import_unpack(runtime_client_t *client, const char *name, why_t *why) {

@@ -1,4 +1,5 @@
 #include "actors/machine/setup/data_remove.h"
+#include "actors/kubelet/images/image_marks.h"
 #include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_folders.h"
@@ -248,11 +249,13 @@ err_t data_remove(const char *data, why_t *why) {
     static const char last[] = "troupe.lock"; // by it a repeated reset knows the folder as Troupe's
     DIR *dir = opendir(data);
     if (!dir) return errno == ENOENT ? ERR_OK : why_errno(why, errno, "open %s", data);
+    const int folder = dirfd(dir);
+    assert(folder >= 0);
     err_t err = ERR_OK;
     for (const struct dirent *f; !err && (f = readdir(dir));) {
         if (streq(f->d_name, ".") || streq(f->d_name, "..") || streq(f->d_name, last)) continue;
         if (streq(f->d_name, DATA_VOLUMES) || streq(f->d_name, BACKUP_FOLDER)) {
-            (void)unlinkat(dirfd(dir), f->d_name, AT_REMOVEDIR); // if it is empty
+            (void)unlinkat(folder, f->d_name, AT_REMOVEDIR); // if it is empty
             continue;
         }
         CLEANUP(free_charp) char *path = str_printf("%s/%s", data, f->d_name);
@@ -260,7 +263,9 @@ err_t data_remove(const char *data, why_t *why) {
             err = tree_remove(path, TREE_MOUNTS_STAY, why);
         if (err && CANARY(RESET_ENTERS_MOUNTS)) err = tree_remove(path, TREE_MOUNTS_DETACH, why);
     }
-    if (!err) (void)unlinkat(dirfd(dir), last, 0);
+    // In another cluster, this record would delete images of the same names.
+    if (!err) (void)unlinkat(folder, "images/" IMAGE_REMOVALS_FILE, 0);
+    if (!err) (void)unlinkat(folder, last, 0);
     closedir(dir);
     return err;
 }

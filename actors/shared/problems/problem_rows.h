@@ -201,6 +201,12 @@ PROBLEM_ROW(FIREWALL_BLOCKS, "FirewallBlocks", WARNING, "node",
             "a firewall blocks the port of the API or of the tunnel for other nodes, or drops "
             "packets of pods or of virtual machines",
             "Type the command that the message names.")
+PROBLEM_ROW(IMAGE_ON_ONE_MASTER, "ImageOnOneMaster", WARNING, "node",
+            "for five minutes, no other master has had an imported image of this one",
+            "Upgrade the other masters, free their disks, or delete their `images/.nobackup`.")
+PROBLEM_ROW(IMAGES_NOT_COPIED, "ImagesNotCopied", WARNING, "node",
+            "this master cannot copy an imported image of another one, as when its disk is full",
+            "Remove the cause that the message names. The master tries again by itself.")
 PROBLEM_ROW(IMAGES_NOT_LISTED, "ImagesNotListed", WARNING, "node",
             "containerd's list of images is malformed or has more than 8 MiB",
             "Delete images with a bad USER by `troupe image remove NAME`.")

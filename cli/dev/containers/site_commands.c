@@ -38,8 +38,10 @@ static err_t unpack_on(const char *folder, size_t index, const char *const *name
 err_t site_load(const char *folder, const char *archive, why_t *why) {
     CLEANUP(arena_done) arena_t arena = {0};
     image_import_t copy;
-    err_t err =
-        image_import(&arena, archive, arena_printf(&arena, "%s/" SITE_IMAGES, folder), &copy, why);
+    const image_folder_t images =
+        image_import_folder(&arena, arena_printf(&arena, "%s/" SITE_IMAGES, folder),
+                            site_machine_path(&arena, folder, 0, "lib/troupe"));
+    err_t err = image_import(&arena, archive, &images, &copy, why);
     for (size_t i = 0; !err && i < SITE_MACHINES_MAX; i++) {
         const char *name = site_machine_name(&arena, i);
         if (init_of(folder, i))

@@ -77,6 +77,15 @@ Test(data_remove, spares_volumes_behind_a_link_into_the_data_folder)
     cr_assert_neq(access("data/store", F_OK), 0);
 }
 
+Test(data_remove, images_stay_without_the_record_of_removed_ones)
+{
+    make_folder("data/images/app");
+    cr_assert_eq(fs_write("data/images/.removed", "", 0, &why), ERR_OK);
+    cr_assert_eq(data_remove("data", &why), ERR_OK, "%s", why.text);
+    cr_assert_eq(access("data/images/app", F_OK), 0);
+    cr_assert_neq(access("data/images/.removed", F_OK), 0);
+}
+
 Test(data_remove, the_trash_stays_and_goes_with_the_volumes)
 {
     make_folder("data/volumes/.claims");
