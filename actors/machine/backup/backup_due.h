@@ -1,7 +1,7 @@
 // backup_due - gives backup_schedule.h the clock, the time zone and the last file of this master.
 #pragma once
 #include "actors/machine/backup/backup_config.h"
-#include "actors/shared/operations/backup_schedule.h"
+#include "runtime/api/helpers/troupe/backup_schedule.h"
 
 backup_schedule_t backup_due_schedule(const backup_config_t *config); // as of now
 // Returns the time until this master's next file is due. The interval is not 0.

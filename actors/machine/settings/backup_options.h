@@ -1,6 +1,6 @@
 // backup_options - defines the options of backup.yaml. backup_config.h reads them.
 #pragma once
-#include "actors/shared/operations/backup_schedule.h"
+#include "runtime/api/helpers/troupe/backup_schedule.h"
 #include "runtime/io/config.h"
 
 #define BACKUP_FOLDER "backups" // below the data folder, unless `dir` is set

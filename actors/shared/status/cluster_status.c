@@ -195,7 +195,7 @@ void status_find_problems(const cluster_status_t *s, problems_t *out) {
         s->repository.problems.len || problems_have(&of_volumes, PROBLEM_COPY_FAILED, NULL);
     const bool copies_explain_backup = s->backup_lacks_copies && copies_explain;
     if (s->policy)
-        policy_status_find_problems(s->policy, copies_explain, s->now_wall_ms, &of_volumes);
+        backup_policy_status_find_problems(s->policy, copies_explain, s->now_wall_ms, &of_volumes);
     if (s->store) member_problems_find(s, out);
     for (size_t i = 0; i < s->own.len; i++)
         if (!copies_explain_backup ||

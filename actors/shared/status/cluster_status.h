@@ -10,7 +10,7 @@
 #include "actors/shared/status/covered_volumes.h"
 #include "actors/shared/status/member_links.h"
 #include "actors/shared/status/operations_status.h"
-#include "actors/shared/status/policy_status.h"
+#include "actors/shared/status/backup_policy_status.h"
 #include "k8s/core_v1.pb-c.h"
 #include "troupe/actor.pb-c.h"
 #include "troupe/machines.pb-c.h"

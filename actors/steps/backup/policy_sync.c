@@ -5,7 +5,7 @@
 #include "actors/machine/backup/backup_hold.h"
 #include "actors/machine/backup/location.h"
 #include "actors/machine/membership/machine_files.h"
-#include "actors/shared/operations/policy_plan.h"
+#include "actors/shared/operations/backup_policy_plan.h"
 #include "actors/shared/previous/previous.h"
 #include "actors/shared/status/covered_volumes.h"
 #include "actors/steps/backup/backup_adoption.h"
@@ -195,7 +195,7 @@ err_t policy_sync_read(arena_t *arena, const topology_vars_t *vars, backup_confi
          n++) {
         const int64_t in_set_up =
             strtoll(or_empty(node_get_str(c->typed_for_cluster, n->field)), nullptr, 10);
-        const int64_t in_policy = policy_changed_ms(policy, *n);
+        const int64_t in_policy = backup_policy_plan_changed_ms(policy, *n);
         const int64_t number = in_policy > in_set_up ? in_policy : in_set_up;
         if (!number) continue;
         node_put(arena, typed, n->field,
@@ -207,7 +207,7 @@ err_t policy_sync_read(arena_t *arena, const topology_vars_t *vars, backup_confi
     c->typed_options = typed;
     c->has_policy = true;
     if (has_all_numbers(arena, vars, c)) c->is_adopted = false;
-    c->interval_ms = policy_schedule(spec, zone, 0).interval_ms;
+    c->interval_ms = backup_policy_schedule(spec, zone, 0).interval_ms;
     c->keep = spec->keep;
     c->keep_daily = spec->keepdaily;
     c->keep_weekly = spec->keepweekly;

@@ -53,7 +53,7 @@ static void print_backup(arena_t *arena, const char *data, const Operations__Bac
     bool has_failed = !fs_is_missing(arena_printf(arena, "%s/" BACKUP_FAILURE_FILE, last.vars.run));
     if (policy && policy->status && policy->status->lastsenttime)
         made_ms = time_wall_ms(policy->status->lastsenttime);
-    if (policy) has_failed |= policy_status_has_failed(policy);
+    if (policy) has_failed |= backup_policy_status_has_failed(policy);
     if (made_ms)
         printf("# TYPE troupe_backup_timestamp_seconds gauge\n"
                "troupe_backup_timestamp_seconds{node=\"%s\"} %lld\n",

@@ -2,6 +2,8 @@
 #pragma once
 #include "runtime/api/kinds.h"
 #include "troupe/operations.pb-c.h"
+#include "runtime/api/helpers/troupe/backup_schedule.h"
+#include "runtime/format/time_zone.h"
 
 #define BACKUP_POLICY_NAME       "cluster"
 // Annotations that a master sets from the set-up of backups:
@@ -23,3 +25,5 @@ typedef struct {
 backup_policy_retention_t backup_policy_retention(const Operations__BackupPolicySpec *spec);
 int64_t backup_policy_interval_ms(const Operations__BackupPolicySpec *spec); // -1: it is invalid
 bool backup_policy_is_held(const Operations__BackupPolicy *policy);          // `policy` may be NULL
+// Its interval is 0 while the policy is suspended. `zone` is that of the spec; NULL: UTC.
+backup_schedule_t backup_policy_schedule(const Operations__BackupPolicySpec *spec, const time_zone_t *zone, int64_t now_wall_ms);

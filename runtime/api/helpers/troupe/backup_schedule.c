@@ -1,4 +1,4 @@
-#include "actors/shared/operations/backup_schedule.h"
+#include "runtime/api/helpers/troupe/backup_schedule.h"
 #include <assert.h>
 
 constexpr int64_t SCHEDULE_HOUR_MS = INT64_C(3600) * 1000;

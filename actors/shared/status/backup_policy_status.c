@@ -1,5 +1,4 @@
-#include "actors/shared/status/policy_status.h"
-#include "actors/shared/operations/policy_plan.h"
+#include "actors/shared/status/backup_policy_status.h"
 #include "actors/shared/problems/problem_table.h"
 #include "runtime/api/print/table.h"
 
@@ -8,23 +7,23 @@ static const Operations__BackupPolicyStatus *status_of(const Operations__BackupP
     return policy->status ? policy->status : &none;
 }
 
-bool policy_status_has_failed(const Operations__BackupPolicy *policy) {
+bool backup_policy_status_has_failed(const Operations__BackupPolicy *policy) {
     const Operations__BackupOutcome *last = status_of(policy)->last;
     return last && !streq(or_empty(last->phase), OPERATION_SUCCEEDED);
 }
 
-void policy_status_find_problems(const Operations__BackupPolicy *policy, bool copies_explain,
+void backup_policy_status_find_problems(const Operations__BackupPolicy *policy, bool copies_explain,
                                  int64_t now_wall_ms, problems_t *out) {
     const Operations__BackupPolicyStatus *s = status_of(policy);
     const char *node = s->last && !is_empty(s->last->node) ? s->last->node : BACKUP_POLICY_NAME;
-    const backup_schedule_t schedule = policy_schedule(policy->spec, nullptr, now_wall_ms);
+    const backup_schedule_t schedule = backup_policy_schedule(policy->spec, nullptr, now_wall_ms);
     const Meta__Time *since =
         s->lastsenttime ? s->lastsenttime : policy->metadata->creationtimestamp;
     if (backup_policy_is_held(policy))
         PROBLEMS_REPORT(out, PROBLEM_BACKUPS_HELD);
     else if (policy->spec->suspend)
         PROBLEMS_REPORT(out, PROBLEM_BACKUPS_SUSPENDED);
-    if (s->last && policy_status_has_failed(policy)) {
+    if (s->last && backup_policy_status_has_failed(policy)) {
         if (!(s->last->lackscopies && copies_explain))
             PROBLEMS_REPORT(out, PROBLEM_BACKUP_FAILED, .name = node,
                             .cause = or_empty(s->last->message));
@@ -33,7 +32,7 @@ void policy_status_find_problems(const Operations__BackupPolicy *policy, bool co
     }
 }
 
-const char *policy_status_describe(arena_t *arena, const Operations__BackupPolicy *policy,
+const char *backup_policy_status_describe(arena_t *arena, const Operations__BackupPolicy *policy,
                                    int64_t now_wall_ms) {
     const int64_t sent_ms = time_wall_ms(status_of(policy)->lastsenttime);
     const char *repository =

@@ -1,7 +1,7 @@
-// policy - the controller of the BackupPolicy: it stores what policy_plan.h decides, and creates
+// backup_policy_controller - the controller of the BackupPolicy: it stores what backup_policy_plan.h decides, and creates
 // the scheduled Backups.
 #include "actors/controllers/rows.h"
-#include "actors/shared/operations/policy_plan.h"
+#include "actors/shared/operations/backup_policy_plan.h"
 #include "runtime/client/records.h"
 
 enum { POLICIES, BACKUPS };
@@ -48,7 +48,7 @@ static void sync(controller_t *c, const char *key) {
     if (!memory->is_known || !policy->status ||
         !streq(or_empty(policy->status->repository), repository))
         *memory = (policy_memory_t){.is_known = true, .since_ms = actor_now_ms(me)};
-    const policy_plan_t plan = policy_plan(&(policy_view_t){
+    const backup_policy_plan_t plan = backup_policy_plan(&(backup_policy_view_t){
         .arena = controller_arena(c),
         .policy = policy,
         .zone = zone_of(c, policy),

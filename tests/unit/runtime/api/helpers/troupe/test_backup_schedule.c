@@ -1,5 +1,5 @@
 // When backups are due on virtual time.
-#include "actors/shared/operations/backup_schedule.h"
+#include "runtime/api/helpers/troupe/backup_schedule.h"
 #include <criterion/criterion.h>
 
 #define MINUTE INT64_C(60000)

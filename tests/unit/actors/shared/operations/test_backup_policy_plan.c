@@ -1,6 +1,6 @@
 // The BackupPolicy: which Backups count, when the next one begins, and what `status` says.
-#include "actors/shared/operations/policy_plan.h"
-#include "actors/shared/status/policy_status.h"
+#include "actors/shared/operations/backup_policy_plan.h"
+#include "actors/shared/status/backup_policy_status.h"
 #include "actors/shared/steps/step_key.h"
 #include "runtime/api/message/msg.h"
 #include "support/build.h"
@@ -15,14 +15,14 @@
 static arena_t arena;
 static Operations__BackupPolicy *policy;
 static const ProtobufCMessage *backups[10];
-static policy_view_t view;
+static backup_policy_view_t view;
 
 static void set_up(void) {
     policy = build(&arena, backuppolicy_kind.type,
                    "metadata.name=cluster; metadata.annotations[" BACKUP_POLICY_PLACE "]=nas; "
                    "metadata.annotations[" BACKUP_POLICY_REPOSITORY "]=/nas; spec.interval=24h; "
                    "spec.hour=3; spec.keep=5");
-    view = (policy_view_t){.arena = &arena,
+    view = (backup_policy_view_t){.arena = &arena,
                            .policy = policy,
                            .backups.at = backups,
                            .now_wall_ms = THREE,
@@ -30,7 +30,7 @@ static void set_up(void) {
 }
 
 static void tear_down(void) { arena_done(&arena); }
-TestSuite(policy_plan, .init = set_up, .fini = tear_down);
+TestSuite(backup_policy_plan, .init = set_up, .fini = tear_down);
 
 // It takes a minute. `upload` is the state of that step.
 static void add_backup(const char *phase, const char *place, const char *upload, const char *more) {
@@ -50,11 +50,11 @@ static void add_backup(const char *phase, const char *place, const char *upload,
     view.now_wall_ms += MINUTE;
 }
 
-static policy_plan_t settle(void) {
-    const policy_plan_t first = policy_plan(&view);
+static backup_policy_plan_t settle(void) {
+    const backup_policy_plan_t first = backup_policy_plan(&view);
     if (!first.status) return first;
     policy->status = msg_dup(&arena, &first.status->base);
-    const policy_plan_t second = policy_plan(&view);
+    const backup_policy_plan_t second = backup_policy_plan(&view);
     cr_assert_null(second.status);
     return second;
 }
@@ -72,19 +72,19 @@ static const char *problem_ids(void) {
     problems_t all = {.arena = &arena};
     text_t ids = {.arena = &arena};
     (void)settle();
-    policy_status_find_problems(policy, false, view.now_wall_ms, &all);
+    backup_policy_status_find_problems(policy, false, view.now_wall_ms, &all);
     for (size_t i = 0; i < all.len; i++) text_add(&ids, all.at[i].id);
     return text_str(&ids);
 }
 
-Test(policy_plan, a_new_leader_waits_ten_minutes_and_names_no_master)
+Test(backup_policy_plan, a_new_leader_waits_ten_minutes_and_names_no_master)
 {
     view.known_ms = 0;
     cr_expect_eq(wait_min(), 10);
     cr_expect(is_empty(settle().backup->spec->node));
 }
 
-Test(policy_plan, the_hour_is_that_of_the_policys_zone)
+Test(backup_policy_plan, the_hour_is_that_of_the_policys_zone)
 {
     add_backup(OPERATION_SUCCEEDED, "nas", OPERATION_SUCCEEDED, "");
     cr_expect_eq(wait_min(), 24 * 60 - 1);
@@ -93,7 +93,7 @@ Test(policy_plan, the_hour_is_that_of_the_policys_zone)
     cr_expect_eq(wait_min(), (24 - 9) * 60 - 1);
 }
 
-Test(policy_plan, the_outcome_outlasts_the_objects)
+Test(backup_policy_plan, the_outcome_outlasts_the_objects)
 {
     add_backup(OPERATION_FAILED, "nas", OPERATION_SUCCEEDED, "");
     cr_expect_str_eq(problem_ids(), "BackupFailed");
@@ -106,7 +106,7 @@ Test(policy_plan, the_outcome_outlasts_the_objects)
     cr_expect_str_eq(problem_ids(), "BackupOverdue");
 }
 
-Test(policy_plan, one_that_has_sent_nothing_is_repeated_ever_later)
+Test(backup_policy_plan, one_that_has_sent_nothing_is_repeated_ever_later)
 {
     static const int64_t waits_min[] = {10, 20, 40, 80, 160, 160};
     for (size_t i = 0; i < LENGTH_OF(waits_min); i++) {
@@ -115,7 +115,7 @@ Test(policy_plan, one_that_has_sent_nothing_is_repeated_ever_later)
     }
 }
 
-Test(policy_plan, backups_that_do_not_go_to_the_repository_do_not_count)
+Test(backup_policy_plan, backups_that_do_not_go_to_the_repository_do_not_count)
 {
     add_backup(OPERATION_SUCCEEDED, "other", OPERATION_SUCCEEDED, "");
     add_backup(OPERATION_FAILED, "", OPERATION_FAILED, "spec.node=m1");
@@ -125,7 +125,7 @@ Test(policy_plan, backups_that_do_not_go_to_the_repository_do_not_count)
     cr_expect_null(policy->status->last);
 }
 
-Test(policy_plan, a_running_backup_puts_the_next_one_off_unless_it_only_waits_to_release)
+Test(backup_policy_plan, a_running_backup_puts_the_next_one_off_unless_it_only_waits_to_release)
 {
     add_backup(OPERATION_RELEASING, "nas", OPERATION_FAILED, "");
     cr_expect_eq(wait_min(), 24 * 60 - 1);
@@ -133,7 +133,7 @@ Test(policy_plan, a_running_backup_puts_the_next_one_off_unless_it_only_waits_to
     cr_expect_eq(wait_min(), -1);
 }
 
-Test(policy_plan, a_suspended_policy_makes_none_and_is_a_problem)
+Test(backup_policy_plan, a_suspended_policy_makes_none_and_is_a_problem)
 {
     policy->spec->suspend = true;
     cr_expect_eq(wait_min(), -1);
@@ -142,7 +142,7 @@ Test(policy_plan, a_suspended_policy_makes_none_and_is_a_problem)
     cr_expect_str_eq(problem_ids(), "BackupsHeld");
 }
 
-Test(policy_plan, a_backup_from_a_clock_that_was_ahead_puts_nothing_off)
+Test(backup_policy_plan, a_backup_from_a_clock_that_was_ahead_puts_nothing_off)
 {
     view.now_wall_ms += 400 * DAY;
     add_backup(OPERATION_SUCCEEDED, "nas", OPERATION_SUCCEEDED, "");
@@ -154,17 +154,17 @@ Test(policy_plan, a_backup_from_a_clock_that_was_ahead_puts_nothing_off)
     cr_expect_eq(wait_min(), 24 * 60 - 1);
 }
 
-Test(policy_plan, only_a_number_that_changes_in_one_repository_counts_as_chosen)
+Test(backup_policy_plan, only_a_number_that_changes_in_one_repository_counts_as_chosen)
 {
     const backup_policy_number_t two = {.field = "keep", .value = 2};
     (void)settle();
-    cr_expect_eq(policy_changed_ms(policy, (backup_policy_number_t){"keep", 5}), 0);
+    cr_expect_eq(backup_policy_plan_changed_ms(policy, (backup_policy_number_t){"keep", 5}), 0);
     policy->spec->keep = 2;
-    cr_expect_eq(policy_changed_ms(policy, two), 0);
+    cr_expect_eq(backup_policy_plan_changed_ms(policy, two), 0);
     (void)settle();
-    cr_expect_eq(policy_changed_ms(policy, two), THREE);
+    cr_expect_eq(backup_policy_plan_changed_ms(policy, two), THREE);
     object_set_annotation(&arena, &policy->base, BACKUP_POLICY_REPOSITORY, "/other");
-    cr_expect_eq(policy_changed_ms(policy, two), 0);
+    cr_expect_eq(backup_policy_plan_changed_ms(policy, two), 0);
     (void)settle();
-    cr_expect_eq(policy_changed_ms(policy, two), 0);
+    cr_expect_eq(backup_policy_plan_changed_ms(policy, two), 0);
 }

@@ -1,4 +1,4 @@
-// policy_plan - decides the status of the BackupPolicy from the Backups, and when the next one
+// backup_policy_plan - decides the status of the BackupPolicy from the Backups, and when the next one
 // begins. Pure.
 //
 // Each Backup that goes to the policy's repository counts, also a typed one. The status outlasts
@@ -6,10 +6,8 @@
 // repeated, after ten minutes at first. One whose volumes have failed is not, since they would fail
 // again.
 #pragma once
-#include "actors/shared/operations/backup_schedule.h"
 #include "actors/shared/operations/operation_view.h"
 #include "runtime/api/helpers/troupe/backup_policy.h"
-#include "runtime/format/time_zone.h"
 
 typedef struct {
     arena_t *arena;
@@ -20,16 +18,14 @@ typedef struct {
     // Since this leader has first seen the policy. Nodes need time after a boot, and a restore to
     // suspend the policy.
     int64_t known_ms;
-} policy_view_t;
+} backup_policy_view_t;
 
 typedef struct {
     const Operations__BackupPolicyStatus *status; // to store; NULL: it has not changed
     const Operations__Backup *backup;             // to create, or NULL
     int64_t again_ms;                             // 0: only after a change
-} policy_plan_t;
+} backup_policy_plan_t;
 
-policy_plan_t policy_plan(const policy_view_t *view);
-backup_schedule_t policy_schedule(const Operations__BackupPolicySpec *spec, const time_zone_t *zone,
-                                  int64_t now_wall_ms);
+backup_policy_plan_t backup_policy_plan(const backup_policy_view_t *view);
 // Returns when the retention's field has got its present value, or 0 if that is not known.
-int64_t policy_changed_ms(const Operations__BackupPolicy *policy, backup_policy_number_t number);
+int64_t backup_policy_plan_changed_ms(const Operations__BackupPolicy *policy, backup_policy_number_t number);

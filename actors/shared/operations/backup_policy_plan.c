@@ -1,4 +1,4 @@
-#include "actors/shared/operations/policy_plan.h"
+#include "actors/shared/operations/backup_policy_plan.h"
 #include "actors/shared/operations/operation_phases.h"
 #include "actors/shared/previous/worded_status.h"
 #include "actors/shared/steps/step_result.h"
@@ -9,35 +9,21 @@ constexpr int64_t POLICY_PAUSE_MS = INT64_C(10) * 60 * 1000;
 constexpr int64_t POLICY_SKEW_MS = INT64_C(60) * 60 * 1000; // a former leader's clock may be ahead
 constexpr int POLICY_DOUBLINGS_MAX = 4;
 
-static int64_t policy_offset_ms(const void *zone, int64_t wall_ms) {
-    return time_zone_offset_s(zone, wall_ms / 1000) * INT64_C(1000);
-}
-
-backup_schedule_t policy_schedule(const Operations__BackupPolicySpec *spec, const time_zone_t *zone,
-                                  int64_t now_wall_ms) {
-    const int64_t interval_ms = backup_policy_interval_ms(spec);
-    return (backup_schedule_t){.interval_ms = spec->suspend || interval_ms < 0 ? 0 : interval_ms,
-                               .hour = spec->has_hour ? spec->hour : BACKUP_ANY_HOUR,
-                               .now_wall_ms = now_wall_ms,
-                               .utc_offset_ms = policy_offset_ms,
-                               .zone = zone};
-}
-
 // ---- the Backups --------------------------------------------------------------------------------
 // Returns 0 for a time from a clock that was wrong.
-static int64_t policy_time_ms(const policy_view_t *v, const Meta__Time *time) {
+static int64_t policy_time_ms(const backup_policy_view_t *v, const Meta__Time *time) {
     const int64_t wall_ms = time_wall_ms(time);
     return wall_ms > v->now_wall_ms + POLICY_SKEW_MS ? 0 : wall_ms;
 }
 
 static const Operations__OperationStep *
-policy_step(const policy_view_t *v, const Operations__Backup *backup, step_id_t id) {
+policy_step(const backup_policy_view_t *v, const Operations__Backup *backup, step_id_t id) {
     return step_key_find(previous_status_read(v->arena, operation_status((const void *)backup)),
                          STEP_KEY(id));
 }
 
 // A Backup of one master that has written no file for the repository is that master's matter.
-static bool policy_counts(const policy_view_t *v, const Operations__Backup *backup) {
+static bool policy_counts(const backup_policy_view_t *v, const Operations__Backup *backup) {
     const Operations__StepResult *file = step_result(policy_step(v, backup, STEP_ID_WRITE_FILE));
     const char *place = STEP_RESULT(file, write).repository;
     const char *outcome = or_empty(operation_status((const void *)backup)->outcome);
@@ -47,11 +33,11 @@ static bool policy_counts(const policy_view_t *v, const Operations__Backup *back
     return streq(place, or_empty(object_annotation(&v->policy->base, BACKUP_POLICY_PLACE)));
 }
 
-static bool policy_has_sent(const policy_view_t *v, const Operations__Backup *backup) {
+static bool policy_has_sent(const backup_policy_view_t *v, const Operations__Backup *backup) {
     return step_has_succeeded(policy_step(v, backup, STEP_ID_UPLOAD_FILE));
 }
 
-static bool policy_is_news(const policy_view_t *v, const Operations__Backup *backup,
+static bool policy_is_news(const backup_policy_view_t *v, const Operations__Backup *backup,
                            const Operations__BackupOutcome *last) {
     const int64_t ended_ms = policy_time_ms(v, backup->status->completiontime);
     const int64_t last_ms = last ? policy_time_ms(v, last->completiontime) : 0;
@@ -59,7 +45,7 @@ static bool policy_is_news(const policy_view_t *v, const Operations__Backup *bac
     return strcmp(backup->metadata->name, or_empty(last->name)) > 0;
 }
 
-static Operations__BackupOutcome *policy_outcome(const policy_view_t *v,
+static Operations__BackupOutcome *policy_outcome(const backup_policy_view_t *v,
                                                  const Operations__Backup *backup) {
     const Operations__OperationStatus *s = backup->status;
     Operations__BackupOutcome *o = msg_new(v->arena, &operations__backup_outcome__descriptor);
@@ -74,7 +60,7 @@ static Operations__BackupOutcome *policy_outcome(const policy_view_t *v,
 }
 
 // ---- the status ---------------------------------------------------------------------------------
-static void policy_take(const policy_view_t *v, const Operations__Backup *backup,
+static void policy_take(const backup_policy_view_t *v, const Operations__Backup *backup,
                         Operations__BackupPolicyStatus *s) {
     Meta__Time *began = backup->metadata->creationtimestamp;
     const bool has_sent = policy_has_sent(v, backup);
@@ -97,14 +83,14 @@ static const Operations__RetentionChange *policy_change(const Operations__Backup
     return nullptr;
 }
 
-int64_t policy_changed_ms(const Operations__BackupPolicy *policy, backup_policy_number_t number) {
+int64_t backup_policy_plan_changed_ms(const Operations__BackupPolicy *policy, backup_policy_number_t number) {
     const Operations__RetentionChange *known = policy_change(policy->status, number.field);
     const char *repository = object_annotation(&policy->base, BACKUP_POLICY_REPOSITORY);
     if (!known || !streq(or_empty(policy->status->repository), or_empty(repository))) return 0;
     return known->value == number.value ? known->timemillis : 0;
 }
 
-static void policy_note_retention(const policy_view_t *v, Operations__BackupPolicyStatus *s) {
+static void policy_note_retention(const backup_policy_view_t *v, Operations__BackupPolicyStatus *s) {
     const backup_policy_retention_t numbers = backup_policy_retention(v->policy->spec);
     Operations__RetentionChange **all =
         ARENA_ARRAY(v->arena, Operations__RetentionChange *, LENGTH_OF(numbers.at));
@@ -122,7 +108,7 @@ static void policy_note_retention(const policy_view_t *v, Operations__BackupPoli
 }
 
 // Another repository begins without backups.
-static Operations__BackupPolicyStatus *policy_next_status(const policy_view_t *v) {
+static Operations__BackupPolicyStatus *policy_next_status(const backup_policy_view_t *v) {
     const Operations__BackupPolicyStatus *old = v->policy->status;
     const char *repository =
         or_empty(object_annotation(&v->policy->base, BACKUP_POLICY_REPOSITORY));
@@ -147,7 +133,7 @@ static int64_t policy_pause_ms(const backup_schedule_t *schedule, int doublings)
 
 // Returns the time until it is due, or -1 while another one works. One that only waits for a node
 // to release something may do so for good.
-static int64_t policy_due_in_ms(const policy_view_t *v, const backup_schedule_t *schedule,
+static int64_t policy_due_in_ms(const backup_policy_view_t *v, const backup_schedule_t *schedule,
                                 const Operations__BackupPolicyStatus *s) {
     int64_t last_ms = policy_time_ms(v, s->lastsenttime);
     for (size_t i = 0; i < v->backups.len; i++) {
@@ -168,7 +154,7 @@ static int64_t policy_due_in_ms(const policy_view_t *v, const backup_schedule_t 
     return wait_ms > due_ms ? wait_ms : due_ms;
 }
 
-static const Operations__Backup *policy_new_backup(const policy_view_t *v) {
+static const Operations__Backup *policy_new_backup(const backup_policy_view_t *v) {
     Operations__Backup *backup = msg_new(v->arena, &operations__backup__descriptor);
     char name[sizeof "schedule-20270104-130000"] = "";
     struct tm utc;
@@ -182,13 +168,13 @@ static const Operations__Backup *policy_new_backup(const policy_view_t *v) {
 }
 
 // The wall clock may jump during a long wait.
-policy_plan_t policy_plan(const policy_view_t *v) {
+backup_policy_plan_t backup_policy_plan(const backup_policy_view_t *v) {
     const Operations__BackupPolicyStatus *status = policy_next_status(v);
-    const backup_schedule_t schedule = policy_schedule(v->policy->spec, v->zone, v->now_wall_ms);
+    const backup_schedule_t schedule = backup_policy_schedule(v->policy->spec, v->zone, v->now_wall_ms);
     if (!v->policy->status || !msg_equal(&status->base, &v->policy->status->base))
-        return (policy_plan_t){.status = status};
+        return (backup_policy_plan_t){.status = status};
     const int64_t due_ms = schedule.interval_ms ? policy_due_in_ms(v, &schedule, status) : -1;
-    if (due_ms < 0) return (policy_plan_t){};
-    if (!due_ms) return (policy_plan_t){.backup = policy_new_backup(v)};
-    return (policy_plan_t){.again_ms = due_ms < POLICY_PAUSE_MS ? due_ms : POLICY_PAUSE_MS};
+    if (due_ms < 0) return (backup_policy_plan_t){};
+    if (!due_ms) return (backup_policy_plan_t){.backup = policy_new_backup(v)};
+    return (backup_policy_plan_t){.again_ms = due_ms < POLICY_PAUSE_MS ? due_ms : POLICY_PAUSE_MS};
 }
