@@ -1,5 +1,6 @@
 #include "actors/shared/status/backup_policy_status.h"
 #include "actors/shared/problems/problem_table.h"
+#include "runtime/api/helpers/troupe/operation.h"
 #include "runtime/api/print/table.h"
 
 static const Operations__BackupPolicyStatus *status_of(const Operations__BackupPolicy *policy) {
@@ -13,7 +14,7 @@ bool backup_policy_status_has_failed(const Operations__BackupPolicy *policy) {
 }
 
 void backup_policy_status_find_problems(const Operations__BackupPolicy *policy, bool copies_explain,
-                                 int64_t now_wall_ms, problems_t *out) {
+                                        int64_t now_wall_ms, problems_t *out) {
     const Operations__BackupPolicyStatus *s = status_of(policy);
     const char *node = s->last && !is_empty(s->last->node) ? s->last->node : BACKUP_POLICY_NAME;
     const backup_schedule_t schedule = backup_policy_schedule(policy->spec, nullptr, now_wall_ms);
@@ -33,7 +34,7 @@ void backup_policy_status_find_problems(const Operations__BackupPolicy *policy, 
 }
 
 const char *backup_policy_status_describe(arena_t *arena, const Operations__BackupPolicy *policy,
-                                   int64_t now_wall_ms) {
+                                          int64_t now_wall_ms) {
     const int64_t sent_ms = time_wall_ms(status_of(policy)->lastsenttime);
     const char *repository =
         problem_escape(arena, or_empty(object_annotation(&policy->base, BACKUP_POLICY_REPOSITORY)));

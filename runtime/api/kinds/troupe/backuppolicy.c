@@ -75,7 +75,7 @@ static void backuppolicy_validate(const ProtobufCMessage *obj, const ProtobufCMe
 CELL(policy_repository, Operations__BackupPolicy) {
     return or_none(object_annotation(&o->base, BACKUP_POLICY_REPOSITORY));
 }
-CELL(backup_policy_schedule, Operations__BackupPolicy) {
+CELL(policy_times, Operations__BackupPolicy) {
     if (!o->spec) return nullptr;
     if (o->spec->suspend) return "suspended";
     if (!o->spec->has_hour) return or_empty(o->spec->interval);
@@ -89,7 +89,7 @@ CELL(policy_last, Operations__BackupPolicy) {
 static const column_t backuppolicy_columns[] = {
     COLUMN_NAME,
     {"Repository", "Where the backups go.", 0, policy_repository},
-    {"Schedule", "When they are made.", 0, backup_policy_schedule},
+    {"Schedule", "When they are made.", 0, policy_times},
     {"Last", "How the last one has ended.", 0, policy_last},
     COLUMN_AGE,
     COLUMNS_END,
