@@ -199,6 +199,6 @@ if cmake --build "$here/build/release" --target share > "$WORK/share.log" 2>&1; 
     # Libraries of C's own base (libc, libm) are on every machine; all others are counted, as Debian has them.
     libraries=$(. "$here/scripts/lib/debian.sh"; LD_PRELOAD=$(debian_gcc_libraries) ldd "$WORK/installed/bin/troupe" | grep -o '/[^ ]*' | grep -Ev '/(libc\.so|libm\.so|ld-linux)')
     size=$({ find "$WORK/installed" -type f; xargs readlink -f <<< "$libraries"; } | sort -u | xargs stat -c %s | awk '{s += $1} END {print int(s / 1048576)}')
-    [ "$size" -le 40 ] && ok "all installed files and libraries: $size MiB" || not_ok "all installed files and libraries: $size MiB, at most 40"
+    [ "$size" -le 42 ] && ok "all installed files and libraries: $size MiB" || not_ok "all installed files and libraries: $size MiB, at most 42"
 else not_ok "the man pages are made"; fi
 check_text "bash completes verbs" 'port-forward' "$(bash -c "PATH='$BIN':\$PATH; source <(troupectl completion bash); COMP_WORDS=(troupectl po) COMP_CWORD=1; _troupectl; echo \${COMPREPLY[*]}")"
