@@ -129,6 +129,7 @@ const admission_plugin_t admission_plugins[] = {
     {"NodeDeclaredFeatureValidator", .validate = pod_node_check_features},
     {"PodResizeValidator", .validate = pod_node_check_room},
     {"LastMaster", .validate = last_master_validate},
+    {"JoinedFolders", .validate = joined_folders_validate},
     {"ReplicatedVolumes", .mutate = verdicts_mutate, .validate = verdicts_validate},
     {"MutatingAdmissionPolicy, MutatingAdmissionWebhook", .mutate = policies_and_webhooks_mutate},
     // After the mutating webhooks: they may change the data, or remove the mark.

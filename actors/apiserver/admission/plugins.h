@@ -44,7 +44,8 @@ bool ingress_address_validate(deciding_t *d); // IngressAddress
 bool event_share_validate(deciding_t *d);     // EventShare
 bool backup_commands_check(deciding_t *d);    // BackupCommands
 bool last_master_validate(deciding_t *d);
-bool verdicts_mutate(deciding_t *d); // ReplicatedVolumes
+bool joined_folders_validate(deciding_t *d); // JoinedFolders
+bool verdicts_mutate(deciding_t *d);         // ReplicatedVolumes
 bool verdicts_validate(deciding_t *d);
 bool helm_writes_mutate(deciding_t *d); // HelmCharts
 bool helm_writes_validate(deciding_t *d);

@@ -34,6 +34,7 @@ err_t step_child_start(step_child_t *child, actor_t *me, const Steps__Step *step
     own.eviction_soft = (const char **)self->args.eviction_soft.at;
     own.n_eviction_soft = self->args.eviction_soft.len;
     own.image_gc_high_percent = self->args.image_gc_high_percent;
+    own.images_dir = or_empty(self->args.images_dir);
     const bytes_t packed = msg_pack(actor_arena(me), &own.base);
     CLEANUP(close_fdp) int request = above_own(memfd_create("step", MFD_CLOEXEC));
     CLEANUP(close_fdp) int reports = connect_child(me, &child->reports);

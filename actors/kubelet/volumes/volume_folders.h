@@ -10,6 +10,7 @@
 //     DATA/volumes/.claims/.NAME.chosen  a person has put other data here since that copy
 //     DATA/volumes/.claims/.NAME.older   it is older than its copies; the file has the advice
 //     DATA/volumes/.claims/.NAME.inode   the inode of the folder that its pods have mounted
+//     DATA/volumes/.claims/.HASH.filling a restore fills a mount point outside (outside_folder.h)
 //     DATA/volumes/.copies/local-NUMBER  a backup's local copy, which is locked while in use
 //     DATA/volumes/.trash/NAME           the data of a deleted volume
 //     DATA/volumes/.trash/.claims/NAME
@@ -32,6 +33,7 @@
 #define VOLUME_COPIED     "%s/" VOLUME_RECORDS "/.%s.copied"  // the same
 #define VOLUME_CHOSEN     "%s/" VOLUME_RECORDS "/.%s.chosen"  // the same
 #define VOLUME_OLDER      "%s/" VOLUME_RECORDS "/.%s.older"   // the same
+#define VOLUME_FILLING    "%s/" VOLUME_RECORDS "/.%s.filling" // the same
 #define VOLUME_INODE      "%s/" VOLUME_RECORDS "/.%s.inode"   // the same
 
 // An empty file says that this node has reported the folder as missing. It takes DATA and a name,

@@ -188,10 +188,10 @@ static void ask_about_backups(client_t *client, arena_t *arena, cluster_status_t
     why_t why;
     const err_t err = admin_get(client, arena, &configmap_kind, BACKUP_SUMMARY_NAMESPACE,
                                 BACKUP_SUMMARY_NAME, &map, &why);
-    if (err == ERR_NOT_FOUND || !was_read(status, "state of the backup repository", err, &why))
-        return;
-    status->repository = backup_summary_parse(arena, map);
-    ask_about_gaps(client, arena, status);
+    const bool has_summary =
+        err != ERR_NOT_FOUND && was_read(status, "state of the backup repository", err, &why);
+    if (has_summary) status->repository = backup_summary_parse(arena, map);
+    if (has_summary || status->policy) ask_about_gaps(client, arena, status);
 }
 
 static void ask_about_settings(client_t *client, arena_t *arena, cluster_status_t *status) {

@@ -1,4 +1,6 @@
 #include "actors/shared/catalog/catalog_record.h"
+#include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/text.h"
 
 static void share_last_copy(const Catalog__Repository *r, Catalog__Entry *entry) {
@@ -32,4 +34,14 @@ void catalog_record(arena_t *arena, Catalog__Repository *r, const char *claim,
         entry->note = arena_printf(arena, "the new copy cannot be read back%s%s",
                                    *r->failure ? ": " : "", r->failure);
     }
+}
+
+void catalog_record_gap(arena_t *arena, Catalog__Copy *backup, const char *owner,
+                        const char *what) {
+    CATALOG_EACH(gap, backup, gaps)
+        if (streq(gap->owner, owner) && streq(gap->what, what)) return;
+    Catalog__Gap *added = msg_new(arena, &catalog__gap__descriptor);
+    added->owner = owner;
+    added->what = what;
+    REPEATED_ADD(arena, backup, gaps, added);
 }

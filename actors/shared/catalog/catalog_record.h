@@ -14,3 +14,5 @@ typedef struct {
 // Call it after the repository's survey. A node's report alone puts no copy into a backup.
 void catalog_record(arena_t *arena, Catalog__Repository *r, const char *claim,
                     const catalog_outcome_t *outcome);
+// Adds what the backup lacks, unless it has that gap. The texts are borrowed.
+void catalog_record_gap(arena_t *arena, Catalog__Copy *backup, const char *owner, const char *what);

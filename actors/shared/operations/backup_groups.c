@@ -1,4 +1,6 @@
 #include "actors/shared/operations/backup_groups.h"
+#include "actors/shared/operations/volume_writers.h"
+#include "actors/shared/volumes/joined_folder.h"
 #include "actors/shared/volumes/local_volume.h"
 #include "k8s/batch_v1.pb-c.h"
 #include "runtime/api/helpers/pod.h"
@@ -20,6 +22,8 @@ typedef struct {
     backup_scope_t scope;
     grouped_volume_t *at;
     size_t len;
+    grouped_volume_t **folders; // the joined folders among them
+    size_t folders_len;
     map_t by_name, by_claim;
 } grouping_t;
 
@@ -48,21 +52,31 @@ const Core__PersistentVolume *backup_groups_next_choice(const operation_view_t *
     return NULL;
 }
 
+static const Core__Node *node_of(const operation_view_t *view,
+                                 const Core__PersistentVolume *volume) {
+    const cluster_objects_t *cluster = &view->cluster;
+    if (!local_volume_is_mounted_by_driver(volume))
+        return local_volume_node(volume, cluster->nodes.at, cluster->nodes.len);
+    const Core__Pod *pod =
+        volume_writers_find_running(view->arena, cluster, local_volume_claim(view->arena, volume));
+    return pod ? cluster_ready_node(cluster, pod->spec->nodename) : nullptr;
+}
+
 static void add_volumes(grouping_t *g) {
     const cluster_objects_t *cluster = &g->view->cluster;
     CLEANUP(map_done) map_t claims = {0};
     index_claims(g->view, &claims);
     g->at = ARENA_ARRAY(g->view->arena, grouped_volume_t, cluster->volumes.len + 1);
+    g->folders = ARENA_ARRAY(g->view->arena, grouped_volume_t *, cluster->volumes.len + 1);
     for (size_t i = 0; i < cluster->volumes.len; i++) {
         const Core__PersistentVolume *volume = (const void *)cluster->volumes.at[i];
         const Core__PersistentVolumeClaim *claim = claim_of(&claims, volume);
-        if (!volume_local_folder(volume) || !local_volume_wants_backup(volume, claim) ||
+        if (!local_volume_repository(volume) || !local_volume_wants_backup(volume, claim) ||
             time_wall_ms(volume->metadata->creationtimestamp) > g->scope.file_wall_ms)
             continue;
         grouped_volume_t *v = &g->at[g->len++];
-        *v = (grouped_volume_t){.volume = volume,
-                                .node = local_volume_node(volume, cluster->nodes.at,
-                                                          cluster->nodes.len)};
+        *v = (grouped_volume_t){.volume = volume, .node = node_of(g->view, volume)};
+        if (joined_folder_of(volume)) g->folders[g->folders_len++] = v;
         map_put(&g->by_name, volume->metadata->name, v);
         if (claim) map_put(&g->by_claim, local_volume_claim(g->view->arena, volume), v);
     }
@@ -91,6 +105,10 @@ static void join_claims(grouping_t *g, const Core__Pod *pod) {
                          map_get(&g->by_claim,
                                  arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim)));
     }
+    for (size_t i = 0; i < g->folders_len; i++)
+        if (volume_writers_has(arena, &g->view->cluster, joined_folder_of(g->folders[i]->volume),
+                               pod))
+            first = join(first, g->folders[i]);
 }
 
 // A short pod may run between two copies, so CronJobs count, and pods that have ended since the
@@ -130,7 +148,8 @@ static bool is_fresh(const grouping_t *g, const Core__PersistentVolume *volume) 
 }
 
 static const char *namespace_of(const grouped_volume_t *v) {
-    return or_empty(v->volume->spec->claimref->namespace_);
+    const Core__ObjectReference *claim = v->volume->spec->claimref;
+    return or_empty(claim ? claim->namespace_ : nullptr);
 }
 
 // The lowest rank goes first. The fields are compared in this order.

@@ -13,8 +13,9 @@ typedef struct {
 
 typedef struct {
     const Core__PersistentVolume **at;
-    size_t len;             // 0: all groups are done
-    const Core__Node *node; // NULL: it is deleted, or not clear
+    size_t len; // 0: all groups are done
+    const Core__Node
+        *node; // NULL: it is deleted, or not clear; or no pod has the volume of a driver
 } backup_group_t;
 
 // Returns a group that `view->op` has not tried yet, by `status`. Namespaces take turns, and the

@@ -1,6 +1,6 @@
 #include "actors/shared/operations/backup_hooks.h"
+#include "actors/shared/operations/volume_writers.h"
 #include "runtime/api/helpers/pod.h"
-#include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
 
 enum {
@@ -55,10 +55,9 @@ static step_request_t command_of(const operation_plan_t *p, const Core__Pod *pod
 }
 
 static bool uses_running_volume(const operation_plan_t *p, const Core__Pod *pod) {
-    const char *prefix = PLAN_TEXT(p, "%s/", pod->metadata->namespace_);
     PLAN_EACH_VOLUME(p, v)
-    if (streq(v->state, OPERATION_RUNNING) && has_prefix(v->claim, prefix) &&
-        pod_uses_claim(p->arena, pod, v->claim + strlen(prefix)))
+    if (streq(v->state, OPERATION_RUNNING) &&
+        volume_writers_has(p->arena, p->cluster, v->claim, pod))
         return true;
     return false;
 }

@@ -4,18 +4,23 @@
 //     Pruning     after a change of the retention, it first deletes what has expired
 //     Sending     it stores the file in the backup repository, and runs the hook
 //     Copying     for each group: before-backup ─► its node runs restic ─► after-backup ─►
-//                 finish the copy, if the commands have held ─► annotate
+//                 finish the copy, if the commands have held ─► annotate.
+//                 The imported images are the last group
 //     Recording   the master reads the copies back, writes the catalog, and deletes old copies
 //     Verifying   it reads the data that are due, or all
 //     Releasing   the commands that are left; the master records the outcome
 #include "actors/shared/catalog/catalog.h"
 #include "actors/shared/operations/backup_groups.h"
 #include "actors/shared/operations/backup_hooks.h"
+#include "actors/shared/operations/volume_writers.h"
 #include "actors/shared/problems/problem_table.h"
+#include "actors/shared/volumes/host_data.h"
+#include "actors/shared/volumes/left_out.h"
 #include "actors/shared/volumes/local_volume.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/format/json_writer.h"
 #include "runtime/format/rfc3339.h"
 
@@ -26,15 +31,20 @@ enum {
     FAILURE_MAX_BYTES = 400, // in the status, for each volume
 };
 
-#define WRITE_STEP  STEP_KEY(STEP_ID_WRITE_FILE)
-#define ROOM_STEP   STEP_KEY(STEP_ID_MAKE_ROOM)
-#define UPLOAD_STEP STEP_KEY(STEP_ID_UPLOAD_FILE)
-#define HOOK_STEP   STEP_KEY(STEP_ID_RUN_HOOK)
-#define COPY_STEP   STEP_KEY(STEP_ID_COPY_VOLUMES)
-#define FINISH_STEP STEP_KEY(STEP_ID_FINISH_COPY)
-#define STOP_STEP   STEP_KEY(STEP_ID_STOP_COPY)
-#define RECORD_STEP STEP_KEY(STEP_ID_WRITE_CATALOG)
-#define VERIFY_STEP STEP_KEY(STEP_ID_VERIFY_COPIES)
+constexpr size_t LEFT_OUT_MAX = 3; // in the status, for each volume
+constexpr int LEFT_OUT_MAX_BYTES = 300;
+
+#define IMAGES_VOLUME "(images)" // in the status; no PersistentVolume can have this name
+
+#define WRITE_STEP    STEP_KEY(STEP_ID_WRITE_FILE)
+#define ROOM_STEP     STEP_KEY(STEP_ID_MAKE_ROOM)
+#define UPLOAD_STEP   STEP_KEY(STEP_ID_UPLOAD_FILE)
+#define HOOK_STEP     STEP_KEY(STEP_ID_RUN_HOOK)
+#define COPY_STEP     STEP_KEY(STEP_ID_COPY_VOLUMES)
+#define FINISH_STEP   STEP_KEY(STEP_ID_FINISH_COPY)
+#define STOP_STEP     STEP_KEY(STEP_ID_STOP_COPY)
+#define RECORD_STEP   STEP_KEY(STEP_ID_WRITE_CATALOG)
+#define VERIFY_STEP   STEP_KEY(STEP_ID_VERIFY_COPIES)
 
 static const Operations__BackupSpec *spec_of(const operation_plan_t *p) {
     return ((const Operations__Backup *)p->view->op)->spec;
@@ -138,9 +148,33 @@ static int64_t share_ms(const operation_plan_t *p) {
                                   or_empty(running ? running->claim : NULL));
 }
 
-static void begin_group(operation_plan_t *p, backup_group_t group) {
+static int32_t next_group_number(const operation_plan_t *p) {
     int32_t number = 1;
     PLAN_EACH_VOLUME(p, v) if (v->group >= number) number = v->group + 1;
+    return number;
+}
+
+static bool is_images(const Operations__OperationVolume *v) {
+    return streq(v->name, IMAGES_VOLUME);
+}
+
+// Returns false if they were tried, or no master has any.
+static bool begin_images(operation_plan_t *p) {
+    const Core__Node *node = host_data_images_node(p->cluster->nodes.at, p->cluster->nodes.len);
+    if (!node || !str_list_has(p->view->masters, p->view->masters_len, node->metadata->name))
+        return false;
+    PLAN_EACH_VOLUME(p, v) if (is_images(v)) return false;
+    const int32_t number = next_group_number(p);
+    Operations__OperationVolume *own = plan_add_volume(p, IMAGES_VOLUME, HOST_DATA_IMAGES);
+    own->has_group = true;
+    own->group = number;
+    own->folder = HOST_DATA_IMAGES;
+    own->node = node_is_ready(node->status) ? node->metadata->name : NULL;
+    return true;
+}
+
+static void begin_group(operation_plan_t *p, backup_group_t group) {
+    const int32_t number = next_group_number(p);
     for (size_t i = 0; i < group.len; i++) {
         const char *name = group.at[i]->metadata->name;
         Operations__OperationVolume *own = NULL;
@@ -151,10 +185,18 @@ static void begin_group(operation_plan_t *p, backup_group_t group) {
         own->state = OPERATION_RUNNING;
         own->message = NULL;
         own->result = NULL;
-        own->folder = volume_local_folder(group.at[i]);
+        own->folder = local_volume_repository(group.at[i]);
         own->node =
             group.node && node_is_ready(group.node->status) ? group.node->metadata->name : NULL;
     }
+}
+
+static void add_images(const operation_plan_t *p, Steps__Step *step) {
+    Steps__Volume *images = msg_new(p->arena, &steps__volume__descriptor);
+    images->folder = images->claim = images->owner = HOST_DATA_IMAGES;
+    images->name = IMAGES_VOLUME;
+    images->place = STEPS__VOLUME__PLACE__IMAGES;
+    REPEATED_ADD(p->arena, step, volumes, images);
 }
 
 // A repository on the volume's own machine may be made again: the volume may have moved. The master
@@ -164,8 +206,11 @@ static void add_running_volumes(const operation_plan_t *p, Steps__Step *step) {
     PLAN_EACH_VOLUME(p, v) {
         const Core__PersistentVolume *volume =
             is_running(v) ? object_list_find(p->cluster->volumes, "", v->name) : NULL;
+        if (is_running(v) && is_images(v)) add_images(p, step);
         if (!volume) continue;
-        local_volume_add_to_step(p->arena, step, volume)->has_had_copies =
+        Steps__Volume *added = local_volume_add_to_step(p->arena, step, volume);
+        if (added->place) volume_writers_add_to(p->arena, p->cluster, added);
+        added->has_had_copies =
             streq(or_empty(object_annotation(&volume->base, BACKUP_PLACE_KEY)), repository) &&
             !object_annotation(&volume->base, BACKUP_IS_NEAR_KEY) &&
             !catalog_is_accepted(spec_of(p)->acceptedlosses, spec_of(p)->n_acceptedlosses,
@@ -215,15 +260,46 @@ static const Operations__OperationStep *finish_copy(operation_plan_t *p,
     return try_with_access(p, FINISH_STEP, request);
 }
 
+// Returns what the copy of a group says about one volume. The status has that for each volume, so
+// it keeps only what the catalog needs.
+static Operations__CopyResult *essence_of(const operation_plan_t *p,
+                                          const Operations__OperationVolume *v,
+                                          const Operations__CopyResult *copy) {
+    const object_list_t all = p->cluster->volumes;
+    const Core__PersistentVolume *volume = object_list_find(all, "", v->name);
+    const char *prefix = PLAN_TEXT(p, "%s:", v->name);
+    Operations__CopyResult *kept = msg_new(p->arena, &operations__copy_result__descriptor);
+    kept->has_timemillis = (kept->timemillis = copy->timemillis) != 0;
+    kept->has_ownmachine = kept->ownmachine = copy->ownmachine;
+    kept->has_torn = kept->torn = copy->torn;
+    for (size_t i = 0; i < copy->n_leftout && kept->n_leftout < LEFT_OUT_MAX; i++) {
+        if (!has_prefix(copy->leftout[i], prefix)) continue;
+        const char *point = problem_escape(p->arena, PLAN_TEXT(p, "%.*s", LEFT_OUT_MAX_BYTES,
+                                                               copy->leftout[i] + strlen(prefix)));
+        if (!volume || left_out_counts(p->arena, volume, all.at, all.len, v->node, point))
+            REPEATED_ADD(p->arena, kept, leftout, point);
+    }
+    return kept;
+}
+
+static const char *left_out_json(const operation_plan_t *p, const Operations__CopyResult *copy) {
+    text_t points = {.arena = p->arena};
+    for (size_t i = 0; i < copy->n_leftout; i++)
+        text_addf(&points, "%s%s", i ? "," : "", copy->leftout[i]);
+    return points.len ? json_printf(p->arena, "'%s'", points.at) : "null";
+}
+
 static const char *annotations_of(const operation_plan_t *p, const Operations__CopyResult *copy,
                                   const char *failure) {
     char now[TIME_TEXT_MAX];
     if (failure) return json_printf(p->arena, "'" BACKUP_FAILURE_KEY "':'%s'", failure);
     return json_printf(p->arena,
                        "'" BACKUP_FAILURE_KEY "':null,'" BACKUP_TIME_KEY "':'%s','" BACKUP_PLACE_KEY
-                       "':'%s','" BACKUP_IS_NEAR_KEY "':%s,'" BACKUP_IS_TORN_KEY "':%s",
+                       "':'%s','" BACKUP_IS_NEAR_KEY "':%s,'" BACKUP_IS_TORN_KEY
+                       "':%s,'" LEFT_OUT_KEY "':%s",
                        rfc3339_of_ms(p->view->now_wall_ms, now), repository_of(p),
-                       copy->ownmachine ? "\"true\"" : "null", copy->torn ? "\"true\"" : "null");
+                       copy->ownmachine ? "\"true\"" : "null", copy->torn ? "\"true\"" : "null",
+                       left_out_json(p, copy));
 }
 
 static const Operations__OperationStep *annotate(operation_plan_t *p, step_key_t key,
@@ -246,18 +322,9 @@ static const char *describe_copy(const operation_plan_t *p, const Operations__Co
         text_addf(&text, "copied, frozen for %lld ms", (long long)copy->frozenmillis);
     if (copy->torn) text_add(&text, ", but NOT of one moment: a program kept writing");
     if (!is_empty(note)) text_addf(&text, "; %.*s", FAILURE_MAX_BYTES, note);
-    if (!step_has_succeeded(annotated))
+    if (annotated && !step_has_succeeded(annotated))
         text_addf(&text, "; that is not recorded: %.*s", FAILURE_MAX_BYTES, annotated->message);
     return text_str(&text);
-}
-
-// The status has one for each volume, so it keeps only what the catalog needs.
-static Operations__CopyResult *essence_of(arena_t *arena, const Operations__CopyResult *copy) {
-    Operations__CopyResult *kept = msg_new(arena, &operations__copy_result__descriptor);
-    kept->has_timemillis = (kept->timemillis = copy->timemillis) != 0;
-    kept->has_ownmachine = kept->ownmachine = copy->ownmachine;
-    kept->has_torn = kept->torn = copy->torn;
-    return kept;
 }
 
 static bool drop_steps_of_group(operation_plan_t *p) {
@@ -288,15 +355,16 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *result,
                       const char *failure) {
     const Operations__CopyResult copy = STEP_RESULT(result, copy);
     PLAN_EACH_VOLUME(p, v)
-    if (is_running(v) && !annotate(p, STEP_KEY(STEP_ID_ANNOTATE_VOLUME, v->name), v->name,
-                                   annotations_of(p, &copy, failure)))
+    if (is_running(v) && !is_images(v) &&
+        !annotate(p, STEP_KEY(STEP_ID_ANNOTATE_VOLUME, v->name), v->name,
+                  annotations_of(p, essence_of(p, v, &copy), failure)))
         return false;
     PLAN_EACH_VOLUME(p, v) {
         if (!is_running(v)) continue;
         const Operations__OperationStep *annotated =
             plan_find(p, STEP_KEY(STEP_ID_ANNOTATE_VOLUME, v->name));
         v->state = failure ? OPERATION_FAILED : OPERATION_SUCCEEDED;
-        v->result = failure ? NULL : essence_of(p->arena, &copy);
+        v->result = failure ? NULL : essence_of(p, v, &copy);
         v->message =
             problem_escape(p->arena, failure ? PLAN_TEXT(p, "%.*s", FAILURE_MAX_BYTES, failure)
                                              : describe_copy(p, &copy, result->note, annotated));
@@ -305,8 +373,16 @@ static bool end_group(operation_plan_t *p, const Operations__StepResult *result,
     return drop_steps_of_group(p);
 }
 
+static const char *explain_no_node(const operation_plan_t *p) {
+    const Core__PersistentVolume *volume =
+        object_list_find(p->cluster->volumes, "", first_running(p)->name);
+    return volume && local_volume_is_mounted_by_driver(volume)
+               ? "no running pod has it mounted on a Ready node"
+               : "its node is not Ready";
+}
+
 static bool run_group(operation_plan_t *p, const char *node) {
-    if (is_empty(node)) return end_group(p, step_result(NULL), "its node is not Ready");
+    if (is_empty(node)) return end_group(p, step_result(NULL), explain_no_node(p));
     if (!plan_find(p, FINISH_STEP)) backup_hooks_check_restarts(p);
     if (!plan_find(p, COPY_STEP)) {
         if (!backup_hooks_begin(p, share_ms(p))) return false;
@@ -367,7 +443,7 @@ static bool copy_volumes(operation_plan_t *p) {
         const Operations__OperationVolume *running = first_running(p);
         if (running && !run_group(p, running->node)) return false;
         const backup_group_t group = backup_groups_next(p->view, p->status, scope_of(p));
-        if (!group.len && resume_group(p)) continue;
+        if (!group.len && (begin_images(p) || resume_group(p))) continue;
         if (!group.len) break;
         if (may_return(p, group.node))
             return plan_wait(p, OPERATION_WAIT_NODE,
@@ -387,8 +463,15 @@ static void add_outcomes(const operation_plan_t *p, Steps__Step *step) {
         Operations__OperationVolume *tried =
             i < fresh.len ? NULL : p->status->volumes[i - fresh.len];
         volume->outcome = tried;
-        volume->folder = or_empty(tried ? tried->folder : volume_local_folder(fresh.at[i]));
+        volume->folder = or_empty(tried ? tried->folder : local_volume_repository(fresh.at[i]));
         volume->claim = tried ? tried->claim : local_volume_claim(p->arena, fresh.at[i]);
+        if (tried && tried->result) {
+            volume->left_out = tried->result->leftout;
+            volume->n_left_out = tried->result->n_leftout;
+        } else if (!tried) {
+            volume->left_out = left_out_read(p->arena, fresh.at[i]);
+            while (volume->left_out[volume->n_left_out]) volume->n_left_out++;
+        }
         if (*volume->folder) step->volumes[step->n_volumes++] = volume;
     }
 }

@@ -13,6 +13,8 @@
 const Operations__RestoreSpec *restore_spec(const operation_plan_t *p);
 // Returns the time of the latest copy that counts.
 Steps__Fetch *restore_fetch(const operation_plan_t *p);
+// Call it once the lock is taken. After a wait, no copy counts that is later than the Restore.
+void restore_note_wait(operation_plan_t *p);
 // Returns the client, for reads that are not those of another `moment`.
 restore_client_t *restore_client_at(const operation_plan_t *p, const char *moment);
 // Returns true without an error. An error other than RESTORE_PENDING gives the operation up.
@@ -55,3 +57,7 @@ void restore_volumes_choose(operation_plan_t *p);
 // Takes those that the node of spec.volumesOf lacks. Returns false while nodes are asked.
 bool restore_volumes_choose_of_node(operation_plan_t *p);
 bool restore_volumes_fetch(operation_plan_t *p);
+
+// ---- restore_folder.c ---------------------------------------------------------------------------
+bool restore_folder_choose(operation_plan_t *p);
+bool restore_folder_fetch(operation_plan_t *p);

@@ -8,7 +8,7 @@
 //     Releasing   claims whose data have arrived are completed; objects get their owners
 //     Finishing   the copies of the objects that are back are erased
 //
-// A restore of missing volumes has no plan. It only fetches them.
+// A restore of missing volumes or of one folder has no plan. It only fetches them.
 #include "actors/shared/operations/restore_phases.h"
 #include "actors/shared/problems/problem_table.h"
 #include "actors/shared/restore/deleted_copies.h"
@@ -115,6 +115,7 @@ static bool make_plan(operation_plan_t *p) {
         return restore_volumes_choose_of_node(p) && (!will_fetch(p) || open_repository(p));
     if (!spec->deleted && !open_repository(p)) return false;
     if (spec->deleted || spec->only) return survey(p, "plan");
+    if (spec->folder) return restore_folder_choose(p);
     restore_volumes_choose(p);
     return true;
 }
@@ -122,8 +123,7 @@ static bool make_plan(operation_plan_t *p) {
 static bool needs_no_reservation(const operation_plan_t *p) { return !has_found_data(p); }
 
 static bool reserve(operation_plan_t *p) {
-    if (!is_empty(operation_status(p->view->op)->waitingfor) && !plan_find(p, RESTORE_WAIT_STEP))
-        (void)plan_add_done(p, RESTORE_WAIT_STEP);
+    restore_note_wait(p);
     return (p->status->plan || survey(p, "plan under the lock")) && restore_prepare(p);
 }
 
@@ -139,6 +139,7 @@ static bool has_no_data(const operation_plan_t *p) {
 static bool has_no_plan(const operation_plan_t *p) { return !p->status->plan; }
 
 static bool fetch(operation_plan_t *p) {
+    if (restore_spec(p)->folder) return restore_folder_fetch(p);
     return p->status->plan ? restore_claims_bring(p) : restore_volumes_fetch(p);
 }
 

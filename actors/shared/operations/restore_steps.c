@@ -19,6 +19,11 @@ static int64_t before_ms_of(const operation_plan_t *p) {
     return before_ms + LAST_MS_OF_SECOND;
 }
 
+void restore_note_wait(operation_plan_t *p) {
+    if (!is_empty(operation_status(p->view->op)->waitingfor) && !plan_find(p, RESTORE_WAIT_STEP))
+        (void)plan_add_done(p, RESTORE_WAIT_STEP);
+}
+
 Steps__Fetch *restore_fetch(const operation_plan_t *p) {
     Steps__Fetch *fetch = msg_new(p->arena, &steps__fetch__descriptor);
     fetch->before_ms = before_ms_of(p);

@@ -1,7 +1,10 @@
 // restore_volumes - fetches the volumes that are missing on their nodes, as after the loss of a
 // disk. Pure.
 #include "actors/shared/operations/restore_phases.h"
+#include "actors/shared/operations/volume_writers.h"
 #include "actors/shared/restore/newer_data.h"
+#include "actors/shared/volumes/host_data.h"
+#include "actors/shared/volumes/joined_folder.h"
 #include "actors/shared/volumes/verdict.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
@@ -14,6 +17,7 @@ enum {
     RECONNECT_MS =
         20 * 1000, // nodes connect after the restart of their master, but not all at once
     RETRY_MS = 10 * 1000,
+    EXAMINE_MS = 20 * 1000,
     MESSAGE_BYTES_MAX = 700,
 };
 
@@ -24,11 +28,29 @@ static covered_volumes_t covered(const operation_plan_t *p) {
                               p->cluster->claims.len);
 }
 
+static int by_claim(const void *a, const void *b) {
+    return strcmp(((const covered_volume_t *)a)->claim, ((const covered_volume_t *)b)->claim);
+}
+
+// A folder comes before those inside it, since their fetch would create it empty.
+static covered_volumes_t joined_folders(const operation_plan_t *p) {
+    const covered_volumes_t all = covered(p);
+    covered_volumes_t folders = {.at = all.at};
+    for (size_t i = 0; i < all.len; i++)
+        if (all.at[i].is_wanted && joined_folder_of(all.at[i].volume))
+            folders.at[folders.len++] = all.at[i];
+    qsort(folders.at, folders.len, sizeof *folders.at, by_claim);
+    return folders;
+}
+
 void restore_volumes_choose(operation_plan_t *p) {
     const covered_volumes_t all = covered(p);
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++)
         if (volume_local_folder(v->volume))
             (void)plan_add_volume(p, v->volume->metadata->name, v->claim);
+    const covered_volumes_t folders = joined_folders(p);
+    for (const covered_volume_t *v = folders.at; v < folders.at + folders.len; v++)
+        (void)plan_add_volume(p, v->volume->metadata->name, v->claim);
 }
 
 // Returns NULL if the volume is gone, or has gone to another claim.
@@ -96,6 +118,22 @@ static const operation_t *find_waiting_restore(const operation_plan_t *p, const 
     return NULL;
 }
 
+// After an error the folder counts as missing, so that its fetch reports the cause.
+static covered_volumes_t find_lacking_folders(const operation_plan_t *p, const char *node) {
+    const covered_volumes_t all = joined_folders(p);
+    covered_volumes_t lacking = {.at = all.at};
+    for (size_t i = 0; i < all.len; i++) {
+        const Steps__Report *report;
+        if (joined_folder_is_on(all.at[i].claim, node) &&
+            (restore_ask_node(restore_client_at(p, NULL),
+                              local_volume_examine_step(p->arena, all.at[i].claim), EXAMINE_MS,
+                              &report, NULL) ||
+             !STEP_RESULT(report->result, measure).hasfolder))
+            lacking.at[lacking.len++] = all.at[i];
+    }
+    return lacking;
+}
+
 bool restore_volumes_choose_of_node(operation_plan_t *p) {
     const char *name = restore_spec(p)->volumesof;
     CLEANUP(newer_data_done) newer_data_t newer = {0};
@@ -108,12 +146,15 @@ bool restore_volumes_choose_of_node(operation_plan_t *p) {
     if (earlier) return plan_wait(p, OPERATION_WAIT_OPERATION, operation_name(p->arena, earlier));
     newer_data_init(&newer, restore_client_at(p, NULL), p->cluster->nodes.at,
                     p->cluster->nodes.len);
+    const covered_volumes_t folders = find_lacking_folders(p, name);
     if (p->view->client->wanted_len) return false;
     if (newer_data_is_silent(&newer, name))
         return plan_fail(p, "node %s does not list its volumes", name);
     const covered_volumes_t all = covered(p);
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++)
         choose_if_lacking(p, &newer, v, name);
+    for (const covered_volume_t *v = folders.at; v < folders.at + folders.len; v++)
+        (void)plan_add_volume(p, v->volume->metadata->name, v->claim);
     return true;
 }
 
@@ -171,19 +212,34 @@ static bool end_fetched(operation_plan_t *p, Operations__OperationVolume *v,
     return end_volume(p, v, OPERATION_SUCCEEDED, text.at);
 }
 
+// The fetch of a folder would create the one around it, which then would no longer be missing.
+static const Operations__OperationVolume *find_failed_around(const operation_plan_t *p,
+                                                             const char *folder) {
+    PLAN_EACH_VOLUME(p, v)
+    if (streq(v->state, OPERATION_FAILED) && host_data_is_within(folder, v->claim)) return v;
+    return NULL;
+}
+
 // Returns true when the attempt is over. `group` is 1 for the volumes of a node that was not
 // reached.
 static bool fetch(operation_plan_t *p, Operations__OperationVolume *v, covered_volumes_t all) {
     const covered_volume_t *own = find_covered(all, v);
     if (!own) return end_volume(p, v, OPERATION_SUCCEEDED, "needs no data: its volume is gone");
-    if (!plan_find(p, step_of(v)) && !restore_spec(p)->before) {
+    const bool is_joined = joined_folder_of(own->volume);
+    const Operations__OperationVolume *around = is_joined ? find_failed_around(p, v->claim) : NULL;
+    if (around)
+        return end_volume(p, v, OPERATION_FAILED, PLAN_TEXT(p, "it needs %s first", around->claim));
+    if (!plan_find(p, step_of(v)) && !restore_spec(p)->before && !is_joined) {
         if (!check_newer(p, v, own, all)) return false;
         if (!streq(v->state, OPERATION_RUNNING)) return true;
     }
-    Steps__Step *request = plan_node_step(p, or_empty(v->node), STEPS__STEP__ACTION__FETCH_VOLUME);
-    (void)local_volume_add_to_step(p->arena, request, own->volume);
+    Steps__Step *request = plan_node_step(p, or_empty(v->node),
+                                          is_joined ? STEPS__STEP__ACTION__FETCH_FOLDER
+                                                    : STEPS__STEP__ACTION__FETCH_VOLUME);
+    Steps__Volume *added = local_volume_add_to_step(p->arena, request, own->volume);
+    if (is_joined) volume_writers_add_to(p->arena, p->cluster, added);
     request->fetch = restore_fetch(p);
-    request->fetch->is_empty = !own->is_wanted;
+    request->fetch->is_empty = !own->is_wanted && !is_joined;
     const Operations__OperationStep *step =
         restore_try_on_node(p, step_of(v), request,
                             cluster_ready_node(p->cluster, v->node) ? RECONNECT_MS : 1);

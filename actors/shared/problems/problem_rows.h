@@ -420,8 +420,7 @@ PROBLEM_ROW(COPY_TORN, "CopyTorn", WARNING, "claim",
             "Stop that program, or give its pod troupe.io/before-backup. Then: sudo troupe backup")
 PROBLEM_ROW(NOT_IN_BACKUP, "NotInBackup", WARNING, "namespace",
             "No backup has {object}, which {name} uses",
-            "Move the data to a claim of a built-in class, or the image to a registry. If you "
-            "keep a copy yourself, or need none: troupectl annotate {value}")
+            "To add it, {cause}. If you keep a copy yourself, or need none: troupectl annotate {value}")
 
 // ---- Only in troupe check -----------------------------------------------------------------------
 PROBLEM_ROW(DATA_UNUSABLE, "DataUnusable", ERROR, "data",

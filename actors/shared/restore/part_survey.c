@@ -127,6 +127,13 @@ static err_t find_data(const part_survey_t *p, restore_item_t *r,
     const Core__PersistentVolumeClaim *claim = (Core__PersistentVolumeClaim *)r->object.message;
     const bool is_built_in = volume && volume_local_folder(volume);
     const bool is_copied = is_built_in && local_volume_wants_backup(volume, claim);
+    if (volume && !p->claim && local_volume_is_mounted_by_driver(volume) &&
+        local_volume_wants_backup(volume, claim))
+        restore_batch_warn(p->batch,
+                           "The claim %s of a driver does NOT get its data now. Afterwards, "
+                           "`--only %s/%s%s` brings them.\n",
+                           claim->metadata->name, p->ns, claim->metadata->name,
+                           or_empty(p->batch->options));
     r->is_retained = is_built_in && restore_object_is_retained(volume);
     if (r->present && !p->claim) {
         const char *name = claim->metadata->name;

@@ -1,5 +1,7 @@
 #include "actors/shared/status/covered_volumes.h"
 #include "actors/shared/problems/problem_table.h"
+#include "actors/shared/volumes/host_data.h"
+#include "actors/shared/volumes/joined_folder.h"
 #include "runtime/api/helpers/placement.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/print/table.h"
@@ -20,13 +22,16 @@ covered_volumes_t volume_coverage_of(arena_t *arena, ProtobufCMessage *const *vo
         const Core__ObjectReference *ref = volume->spec->claimref;
         const Core__PersistentVolumeClaim *claim =
             ref ? map_get(&by_uid, or_empty(ref->uid)) : NULL;
-        if (ref && local_volume_has_data(volume))
-            all.at[all.len++] =
-                (covered_volume_t){.volume = volume,
-                                   .claim = arena_printf(arena, "%s/%s", or_empty(ref->namespace_),
-                                                         or_empty(ref->name)),
-                                   .has_claim = claim,
-                                   .is_wanted = local_volume_wants_backup(volume, claim)};
+        const bool is_wanted = local_volume_wants_backup(volume, claim);
+        const char *path = host_data_path_of(volume);
+        const bool is_in_folder =
+            path &&
+            joined_folder_any_holds((const ProtobufCMessage *const *)volumes, len, "", path);
+        if (is_wanted || local_volume_has_data(volume))
+            all.at[all.len++] = (covered_volume_t){.volume = volume,
+                                                   .claim = local_volume_claim(arena, volume),
+                                                   .has_claim = claim,
+                                                   .is_wanted = is_wanted && !is_in_folder};
     }
     return all;
 }
@@ -48,7 +53,7 @@ bool volume_coverage_is_in(const Core__PersistentVolume *volume, const char *pla
 
 bool volume_coverage_wants_copies(covered_volumes_t all) {
     for (size_t i = 0; i < all.len; i++)
-        if (all.at[i].is_wanted && volume_local_folder(all.at[i].volume)) return true;
+        if (all.at[i].is_wanted && local_volume_repository(all.at[i].volume)) return true;
     return false;
 }
 
@@ -61,7 +66,8 @@ static bool has_node(const Core__PersistentVolume *volume, const ProtobufCMessag
 
 static void find_stranded(const covered_volume_t *v, const ProtobufCMessage *const *nodes,
                           size_t nodes_len, problems_t *out) {
-    if (!v->has_claim || volume_is_replicated(v->volume) || has_node(v->volume, nodes, nodes_len))
+    if (!v->has_claim || volume_is_replicated(v->volume) || volume_csi(v->volume) ||
+        has_node(v->volume, nodes, nodes_len))
         return;
     PROBLEMS_REPORT(out, PROBLEM_CLAIM_STRANDED, .name = v->claim,
                     .next_step = local_volume_copy_time_ms(v->volume)

@@ -6,7 +6,7 @@
 
 typedef struct {
     const Core__PersistentVolume *volume;
-    const char *claim; // "NAMESPACE/NAME", also of a retained volume
+    const char *claim; // "NAMESPACE/NAME", also of a retained volume; or "NODE:/PATH"
     bool has_claim, is_wanted;
 } covered_volume_t;
 
@@ -17,7 +17,8 @@ typedef struct {
     size_t claims_len;
 } covered_volumes_t;
 
-// Leaves out volumes that no pod has used.
+// Leaves out volumes that no pod has used, and those of drivers that have not joined. A `hostPath`
+// or `local` volume in a joined folder is not wanted, since that folder stands for it.
 covered_volumes_t volume_coverage_of(arena_t *arena, ProtobufCMessage *const *volumes, size_t len,
                                      ProtobufCMessage *const *claims, size_t claims_len);
 // Returns the value of BACKUP_PLACE_KEY for a location.

@@ -1,4 +1,5 @@
 #include "actors/shared/volumes/local_volume.h"
+#include "actors/shared/volumes/joined_folder.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/repeated.h"
 #include "runtime/format/rfc3339.h"
@@ -8,6 +9,11 @@ const Core__Node *local_volume_node(const Core__PersistentVolume *volume,
                                     const ProtobufCMessage *const *nodes, size_t len) {
     const Core__Node *found = NULL;
     size_t selected = 0;
+    const char *folder = joined_folder_of(volume);
+    for (size_t i = 0; folder && i < len; i++)
+        if (joined_folder_is_on(folder, object_meta_read(nodes[i])->name))
+            return (const Core__Node *)nodes[i];
+    if (folder) return NULL;
     for (size_t i = 0; volume_nodes(volume) && i < len; i++) {
         const Core__Node *node = (const Core__Node *)nodes[i];
         if (!node_is_selected(volume_nodes(volume), node)) continue;
@@ -19,7 +25,16 @@ const Core__Node *local_volume_node(const Core__PersistentVolume *volume,
     return selected == 1 ? found : NULL;
 }
 
+const char *local_volume_repository(const Core__PersistentVolume *volume) {
+    return volume_has_driver(volume) ? volume->metadata->name : volume_local_folder(volume);
+}
+
+bool local_volume_is_mounted_by_driver(const Core__PersistentVolume *volume) {
+    return volume_has_driver(volume) && !joined_folder_of(volume);
+}
+
 bool local_volume_has_data(const Core__PersistentVolume *volume) {
+    if (joined_folder_of(volume)) return !volume->metadata->deletiontimestamp;
     const Core__PersistentVolumeSource *source = volume->spec->persistentvolumesource;
     // A deleted volume stays in use as long as it has its claim.
     bool is_bound = volume->status && streq(or_empty(volume->status->phase), "Bound");
@@ -40,6 +55,9 @@ bool local_volume_is_excluded(const Core__PersistentVolume *volume) {
 
 bool local_volume_wants_backup(const Core__PersistentVolume *volume,
                                const Core__PersistentVolumeClaim *claim) {
+    if (local_volume_is_mounted_by_driver(volume))
+        return claim && !local_volume_is_excluded(volume) &&
+               streq(or_empty(object_annotation(&claim->base, BACKUP_OPT_OUT_KEY)), "true");
     return local_volume_has_data(volume) && !local_volume_is_excluded(volume) &&
            !local_volume_opts_out(claim ? &claim->base : &volume->base);
 }
@@ -53,6 +71,7 @@ int64_t local_volume_copy_time_ms(const Core__PersistentVolume *volume) {
 
 const char *local_volume_claim(arena_t *arena, const Core__PersistentVolume *volume) {
     const Core__ObjectReference *ref = volume->spec->claimref;
+    if (joined_folder_of(volume)) return arena_strdup(arena, joined_folder_of(volume));
     return ref ? arena_printf(arena, "%s/%s", or_empty(ref->namespace_), or_empty(ref->name)) : "";
 }
 
@@ -65,12 +84,27 @@ Steps__Step *local_volume_step(arena_t *arena, const char *node, Steps__Step__Ac
     return step;
 }
 
+Steps__Step *local_volume_examine_step(arena_t *arena, const char *folder) {
+    Steps__Step *step = local_volume_step(arena, joined_folder_node(arena, folder),
+                                          STEPS__STEP__ACTION__EXAMINE_FOLDER);
+    Steps__Volume *volume = step->volumes[0];
+    volume->name = volume->folder = joined_folder_volume_name(arena, folder);
+    volume->place = STEPS__VOLUME__PLACE__FOLDER;
+    volume->path = joined_folder_path(folder);
+    return step;
+}
+
 Steps__Volume *local_volume_add_to_step(arena_t *arena, Steps__Step *step,
                                         const Core__PersistentVolume *volume) {
     Steps__Volume *added = msg_new(arena, &steps__volume__descriptor);
     Steps__Volume **all = ARENA_ARRAY(arena, Steps__Volume *, step->n_volumes + 1);
     added->name = volume->metadata->name;
-    added->folder = or_empty(volume_local_folder(volume));
+    added->folder = or_empty(local_volume_repository(volume));
+    if (local_volume_is_mounted_by_driver(volume)) added->place = STEPS__VOLUME__PLACE__MOUNT;
+    if (joined_folder_of(volume)) {
+        added->place = STEPS__VOLUME__PLACE__FOLDER;
+        added->path = joined_folder_path(joined_folder_of(volume));
+    }
     added->bytes = volume_is_sized(volume) ? quantity_value(volume_size(volume)) : 0;
     added->claim = added->owner = local_volume_claim(arena, volume);
     added->claim_uid = or_empty(volume->spec->claimref ? volume->spec->claimref->uid : NULL);

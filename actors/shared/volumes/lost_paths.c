@@ -13,9 +13,11 @@ err_t lost_paths_check(const char *data_dir, const char *path, const char *type,
     const bool is_made = is_empty(type) || has_suffix(type, "OrCreate");
     if (!is_made || !host_data_may_be_at(path, type) || fs_is_missing(mark) || !fs_is_missing(path))
         return ERR_OK;
-    return why_set(why, ERR_NOT_FOUND,
-                   "hostPath %s is missing, and the machine that this one replaces may have had "
-                   "data there. Put them back, or create it empty. To have all such paths created "
-                   "again, delete %s",
-                   path, mark);
+    return why_set(
+        why, ERR_NOT_FOUND,
+        "hostPath %s is missing, and the machine that this one replaces may have had "
+        "data there. If it has joined the backups, `troupe restore --volumes` fetches it. "
+        "Else put the data back, or create it empty. To have all such paths created "
+        "again, delete %s",
+        path, mark);
 }

@@ -1,6 +1,7 @@
 // lost_paths - keeps a machine that has replaced a lost one from making empty host paths.
 //
-// No backup has the data of a hostPath. A pod must not start as if there had never been any.
+// A pod must not start as if there had never been data. It waits until a restore has fetched the
+// joined folder, or a person has put the data back.
 #pragma once
 #include "runtime/base/why.h"
 

@@ -6,6 +6,7 @@
 #include "actors/shared/restic/restic_examine.h"
 #include "actors/shared/restic/restic_locks.h"
 #include "actors/shared/status/covered_volumes.h"
+#include "actors/shared/volumes/left_out.h"
 #include "actors/steps/backup/backup_writer.h"
 #include "actors/steps/backup/location_catalog.h"
 #include "runtime/api/helpers/troupe/operation.h"
@@ -159,6 +160,9 @@ static err_t record_all(const catalog_job_t *job, why_t *why) {
         const char *name = catalog_name_of(job->arena, request->volumes[i]->folder);
         map_put(&volumes, catalog_add_repository(job->arena, job->catalog.at, name)->name,
                 request->volumes[i]);
+        CATALOG_EACH(point, request->volumes[i], left_out)
+            catalog_record_gap(job->arena, own, request->volumes[i]->claim,
+                               left_out_describe(job->arena, request->volumes[i]->claim, point));
     }
     err_t err = ERR_OK;
     CATALOG_EACH(r, job->catalog.at, repositories)

@@ -6,6 +6,7 @@
 #include "actors/shared/catalog/catalog_verification.h"
 #include "actors/shared/operations/node_step.h"
 #include "actors/shared/restic/restic_examine.h"
+#include "actors/shared/volumes/host_data.h"
 #include "actors/steps/backup/location_files.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/message/msg.h"
@@ -237,7 +238,7 @@ static void add_gaps(arena_t *arena, Catalog__Copy *backup, backup_gaps_t gaps) 
     backup->n_gaps = 0;
     for (size_t i = 0, of_owner = 0; i < gaps.len; i++) {
         of_owner = i && streq(gaps.at[i].owner, gaps.at[i - 1].owner) ? of_owner + 1 : 0;
-        if (of_owner >= OF_OWNER_MAX) continue;
+        if (of_owner >= OF_OWNER_MAX || gaps.at[i].is_of_last_copy) continue;
         Catalog__Gap *gap = msg_new(arena, &catalog__gap__descriptor);
         gap->owner = arena_strdup(arena, gaps.at[i].owner);
         gap->what =
@@ -255,9 +256,13 @@ static err_t add_volumes(arena_t *arena, Catalog__Catalog *c, const char *plain,
     const err_t err = backup_objects_read_volumes(&scratch, plain, &all, &gaps, why);
     if (err) return err;
     add_gaps(arena, backup, gaps);
+    if (gaps.copies_images)
+        catalog_add_entry(arena, catalog_add_repository(arena, c, CATALOG_VOLUMES HOST_DATA_IMAGES),
+                          name)
+            ->claim = HOST_DATA_IMAGES;
     for (const covered_volume_t *v = all.at; v < all.at + all.len; v++) {
-        if (!v->is_wanted || !volume_local_folder(v->volume)) continue;
-        const char *repository = catalog_name_of(arena, volume_local_folder(v->volume));
+        if (!v->is_wanted || !local_volume_repository(v->volume)) continue;
+        const char *repository = catalog_name_of(arena, local_volume_repository(v->volume));
         catalog_add_entry(arena, catalog_add_repository(arena, c, repository), name)->claim =
             arena_strdup(arena, v->claim);
     }

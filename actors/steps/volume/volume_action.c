@@ -9,11 +9,13 @@
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/kubelet/volumes/volume_trash.h"
 #include "actors/shared/problems/problem.h"
+#include "actors/steps/volume/outside_folder.h"
 #include "actors/steps/volume/volume_changed.h"
 #include "actors/steps/volume/volume_stage.h"
 #include "actors/steps/volume/volume_steps.h"
 #include "actors/steps/volume/volume_sync.h"
 #include "runtime/api/message/msg.h"
+#include "runtime/api/message/repeated.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
 #include "runtime/format/human_bytes.h"
@@ -88,6 +90,20 @@ static err_t act_list(volume_action_t *a, why_t *why) {
 
 static err_t act_drop_fetch(volume_action_t *a, why_t *why) {
     return volume_stage_lock(a->arena, &a->step->node, why);
+}
+
+// The report lists the folder if it exists, also without data.
+static err_t act_examine_folder(volume_action_t *a, why_t *why) {
+    outside_folder_t found;
+    if (a->volume->place != STEPS__VOLUME__PLACE__FOLDER)
+        return why_set(why, ERR_MALFORMED, "the step names no joined folder");
+    const err_t err = outside_folder_open(a->step, 0, &found, why);
+    if (err || found.fd < 0) return err;
+    Steps__Folder *folder = msg_new(a->arena, &steps__folder__descriptor);
+    folder->name = a->name;
+    REPEATED_ADD(a->arena, a->step->report, folders, folder);
+    NODE_STEP_RESULT(a->step, measure)->hasfolder = outside_folder_has_data(a->step, 0, &found);
+    return ERR_OK;
 }
 
 // ---- deleted claims -----------------------------------------------------------------------------
@@ -363,6 +379,9 @@ static err_t act_drop(volume_action_t *a, why_t *why) {
 static err_t act_copy(volume_action_t *a, why_t *why) { return volume_step_copy(a->step, why); }
 static err_t act_finish(volume_action_t *a, why_t *why) { return volume_step_finish(a->step, why); }
 static err_t act_fetch(volume_action_t *a, why_t *why) { return volume_step_fetch(a->step, why); }
+static err_t act_fetch_folder(volume_action_t *a, why_t *why) {
+    return volume_step_fetch_folder(a->step, why);
+}
 
 enum {
     NEEDS_CLAIM = 1,
@@ -382,6 +401,9 @@ static const struct {
     [STEPS__STEP__ACTION__COPY_VOLUMES] = {act_copy, NEEDS_FOLDER | NEEDS_ACCESS},
     [STEPS__STEP__ACTION__FINISH_COPY] = {act_finish, NEEDS_FOLDER | NEEDS_ACCESS},
     [STEPS__STEP__ACTION__FETCH_VOLUME] = {act_fetch, NEEDS_FOLDER | NEEDS_ACCESS | NEEDS_FETCH},
+    [STEPS__STEP__ACTION__FETCH_FOLDER] = {act_fetch_folder,
+                                           NEEDS_CLAIM | NEEDS_FOLDER | NEEDS_ACCESS | NEEDS_FETCH},
+    [STEPS__STEP__ACTION__EXAMINE_FOLDER] = {act_examine_folder, NEEDS_FOLDER},
     [STEPS__STEP__ACTION__DROP_FETCH] = {act_drop_fetch, 0},
     [STEPS__STEP__ACTION__FIND_DELETED] = {act_find, NEEDS_CLAIM | LOCKS},
     [STEPS__STEP__ACTION__UNDELETE] = {act_undelete, NEEDS_CLAIM | LOCKS},

@@ -18,6 +18,13 @@ void volume_copier_take_moment(volume_copier_t *c) {
 
 typedef VEC(const char *) pod_uids_t;
 
+static void add_pod(const volume_copier_t *c, pod_uids_t *uids, const char *uid) {
+    const Steps__Step *request = c->step->request;
+    if (!str_list_has(request->unfrozen_pods, request->n_unfrozen_pods, uid) &&
+        !str_list_has(uids->at, uids->len, uid))
+        vec_push(uids, uid);
+}
+
 // Adds the pods that use one of the volumes, and have no commands instead of the freeze.
 static void add_pods(const volume_copier_t *c, pod_uids_t *uids) {
     const char *pods = arena_printf(c->arena, "%s/pods/", c->step->node.data);
@@ -28,12 +35,13 @@ static void add_pods(const volume_copier_t *c, pod_uids_t *uids) {
                    i ? GLOB_APPEND : 0, NULL, &marks);
     for (size_t i = 0; i < marks.gl_pathc; i++) {
         const char *rest = marks.gl_pathv[i] + strlen(pods);
-        const char *uid = arena_strndup(c->arena, rest, strcspn(rest, "/"));
-        if (!str_list_has(request->unfrozen_pods, request->n_unfrozen_pods, uid) &&
-            !str_list_has(uids->at, uids->len, uid))
-            vec_push(uids, uid);
+        add_pod(c, uids, arena_strndup(c->arena, rest, strcspn(rest, "/")));
     }
     globfree(&marks);
+    // Only built-in volumes have marks. The ctimes show the writes of a pod that the request lacks.
+    for (size_t i = 0; i < c->len; i++)
+        for (size_t k = 0; k < request->volumes[i]->n_pods; k++)
+            add_pod(c, uids, request->volumes[i]->pods[k]);
 }
 
 bool volume_copier_has_pods_to_freeze(const volume_copier_t *c) {

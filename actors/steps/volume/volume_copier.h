@@ -16,6 +16,7 @@ typedef struct {
     const char *history_tag; // see copy_history.h; NULL: none
     const char *state_tag;   // see volume_stage_digest; NULL: none
     const char *id;          // the snapshot's
+    bool has_history;        // other volumes are copied from several nodes
     bool is_new;             // its repository is still to be created
     volume_survey_t survey;
     restic_snapshots_t others;

@@ -10,8 +10,10 @@
 #include "actors/kubelet/volumes/volume_image.h"
 #include "actors/kubelet/volumes/volume_sweep.h"
 #include "actors/shared/host/needed_disks.h"
+#include "actors/shared/problems/problem.h"
 #include "actors/shared/restic/restic_locks.h"
 #include "actors/shared/volumes/local_volume.h"
+#include "actors/steps/volume/outside_folder.h"
 #include "actors/steps/volume/volume_copier.h"
 #include "actors/steps/volume/volume_history.h"
 #include "actors/steps/volume/volume_stage.h"
@@ -39,21 +41,15 @@ static err_t check_location(const volume_copier_t *c, why_t *why) {
     return ERR_OK;
 }
 
-static err_t add_volume(volume_copier_t *c, why_t *why) {
-    const size_t index = c->len++;
-    const Steps__Volume *request = c->step->request->volumes[index];
-    copied_volume_t *v = &c->at[index];
-    const char *name = request->folder;
-    *v = (copied_volume_t){.restic = volume_step_restic(c->step, index),
-                           .name = name,
-                           .owner = request->owner,
-                           .files = volume_step_folder(c->step, index)};
-    v->unmount_file =
-        replica_files_of(c->arena, c->step->node.data, c->step->node.run, name).unmount;
-    (void)unlink(v->unmount_file);
-    if (fs_is_missing(v->files))
-        return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
-                       v->files);
+static err_t refuse_missing(const char *path, why_t *why) {
+    return why_set(why, ERR_NOT_FOUND, "%s is missing; `troupe restore --volumes` fetches it",
+                   path);
+}
+
+static err_t open_built_in(volume_copier_t *c, const Steps__Volume *request, copied_volume_t *v,
+                           why_t *why) {
+    const char *name = v->name;
+    if (fs_is_missing(v->files)) return refuse_missing(v->files, why);
     err_t err = volume_folders_check_own_disk(v->files, why);
     const bool is_sized = request->bytes;
     const char *root = arena_printf(c->arena, "%s/" VOLUMES_FOLDER, c->step->node.data);
@@ -61,8 +57,77 @@ static err_t add_volume(volume_copier_t *c, why_t *why) {
     if (!err && is_sized) err = volume_image_check(v->files, &c->loops, why);
     if (!err) err = volume_folders_check_replaced(v->files, is_sized, why);
     if (!err && is_sized) err = volume_stage_mount_sized(c->arena, v->files, 0, &v->files, why);
+    return err;
+}
+
+static void report_left_out(const volume_copier_t *c, size_t index, const char *const *paths) {
+    Operations__CopyResult *result = NODE_STEP_RESULT(c->step, copy);
+    for (; *paths; paths++)
+        REPEATED_ADD(c->arena, result, leftout,
+                     arena_printf(c->arena, "%s:%s", c->step->request->volumes[index]->name,
+                                  problem_escape(c->arena, *paths)));
+}
+
+// The stage shows no mount inside a volume.
+static err_t report_mounts(const volume_copier_t *c, size_t index, const char *path, why_t *why) {
+    const char **points;
+    const err_t err = outside_folder_find_mounts(c->arena, path, &points, why);
+    if (!err) report_left_out(c, index, points);
+    return err;
+}
+
+static err_t open_outside(volume_copier_t *c, size_t index, why_t *why) {
+    copied_volume_t *v = &c->at[index];
+    outside_folder_t folder;
+    const err_t err = outside_folder_open(c->step, index, &folder, why);
+    if (err) return err;
+    if (folder.fd < 0) return refuse_missing(folder.path, why);
+    if (!fs_is_missing(outside_folder_filling_mark(c->step, index)))
+        return why_set(why, ERR_CONFLICT,
+                       "a restore has not ended. Repeat it: sudo troupe restore --only %s",
+                       v->owner);
+    v->files = outside_folder_files(c->arena, folder.fd);
+    const Steps__Volume__Place place = c->step->request->volumes[index]->place;
+    // The kubelet follows a link to an archive, and the copy has only the link.
+    if (place == STEPS__VOLUME__PLACE__IMAGES)
+        report_left_out(c, index, outside_folder_find_links(c->arena, &folder));
+    if (place == STEPS__VOLUME__PLACE__MOUNT && fs_is_missing(folder.path))
+        return ERR_OK; // only the runtime's mount namespace has that path
+    return report_mounts(c, index, folder.path, why);
+}
+
+static err_t add_volume(volume_copier_t *c, size_t index, why_t *why) {
+    const Steps__Volume *request = c->step->request->volumes[index];
+    copied_volume_t *v = &c->at[index];
+    *v = (copied_volume_t){.restic = volume_step_restic(c->step, index),
+                           .name = request->folder,
+                           .owner = request->owner,
+                           .files = volume_step_folder(c->step, index),
+                           .has_history =
+                               !request->place || request->place == STEPS__VOLUME__PLACE__FOLDER};
+    v->unmount_file =
+        replica_files_of(c->arena, c->step->node.data, c->step->node.run, v->name).unmount;
+    (void)unlink(v->unmount_file);
+    err_t err = request->place ? open_outside(c, index, why) : open_built_in(c, request, v, why);
+    if (!err && !request->place) err = report_mounts(c, index, v->files, why);
     if (!err) err = restic_snapshots_try(&v->restic, &v->others, &v->is_new, why);
-    return err ? err : volume_history_check(c->step, index, v->files, v->others, why);
+    if (err || !v->has_history) return err;
+    return volume_history_check(c->step, index, v->files, v->others, why);
+}
+
+// The mount of a sized volume must outlast this step. A descriptor must be of this namespace.
+static err_t add_volumes(volume_copier_t *c, why_t *why) {
+    Steps__Volume *const *all = c->step->request->volumes;
+    const char *records =
+        arena_printf(c->arena, "%s/" VOLUMES_FOLDER "/" VOLUME_RECORDS, c->step->node.data);
+    err_t err = ERR_OK;
+    (void)!fs_make_dirs(records, 0700, nullptr); // for the history of a joined folder
+    for (size_t i = 0; !err && i < c->len; i++)
+        if (!all[i]->place) err = add_volume(c, i, why);
+    if (!err) err = volume_stage_enter(c->arena, &c->step->node, why);
+    for (size_t i = 0; !err && i < c->len; i++)
+        if (all[i]->place) err = add_volume(c, i, why);
+    return err;
 }
 
 static const char *state_tag_of(const volume_copier_t *c, const copied_volume_t *v) {
@@ -76,7 +141,9 @@ static err_t begin_copies(volume_copier_t *c, why_t *why) {
     EACH_VOLUME(c, v) {
         err = restic_snapshots_prepare(&v->restic, v->is_new, why);
         if (err) break;
-        v->history_tag = volume_history_advance(c->step, (size_t)(v - c->at), v->files, v->others);
+        if (v->has_history)
+            v->history_tag =
+                volume_history_advance(c->step, (size_t)(v - c->at), v->files, v->others);
         v->state_tag = state_tag_of(c, v);
     }
     return err;
@@ -245,6 +312,7 @@ err_t volume_step_copy(const node_step_t *step, why_t *why) {
     volume_copier_t c = {.step = step,
                          .arena = step->arena,
                          .at = ARENA_ARRAY(step->arena, copied_volume_t, len + 1),
+                         .len = len,
                          .copies = arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data)};
     err_t err = check_location(&c, why);
     c.pods_cgroup =
@@ -252,8 +320,7 @@ err_t volume_step_copy(const node_step_t *step, why_t *why) {
     if (!err) err = volume_stage_lock(c.arena, &step->node, why);
     if (err) return err;
     c.loops = volume_loops(c.arena, arena_printf(c.arena, "%s/" VOLUMES_FOLDER, step->node.data));
-    while (!err && c.len < len) err = add_volume(&c, why);
-    if (!err) err = volume_stage_enter(c.arena, &step->node, why);
+    err = add_volumes(&c, why);
     if (!err) err = survey_all(&c, why);
     if (!err) err = copy_all(&c, why);
     (void)!tree_remove(c.copies, TREE_MOUNTS_STAY, NULL);

@@ -21,9 +21,11 @@
 
 #define SIZE_KEY "\"total_size\":"
 
-static err_t choose_snapshot(const restic_t *restic, const Steps__Volume *volume,
-                             const Steps__Fetch *fetch, restic_snapshots_t all,
-                             restic_snapshot_t *ret, why_t *why) {
+err_t volume_step_choose_copy(const node_step_t *step, restic_snapshots_t all,
+                              restic_snapshot_t *ret, why_t *why) {
+    const restic_t restic = volume_step_restic(step, 0);
+    const Steps__Volume *volume = step->request->volumes[0];
+    const Steps__Fetch *fetch = step->request->fetch;
     const int64_t before_ms = fetch->before_ms;
     if (*fetch->refusal) return why_set(why, ERR_NOT_FOUND, "%s", fetch->refusal);
     for (size_t i = 0; i < all.len; i++)
@@ -31,22 +33,21 @@ static err_t choose_snapshot(const restic_t *restic, const Steps__Volume *volume
     if (*fetch->copy)
         return ret->id ? ERR_OK
                        : why_set(why, ERR_NOT_FOUND, "%s does not show this node the copy %.8s",
-                                 restic->name, fetch->copy);
+                                 restic.name, fetch->copy);
     const err_t err = fetch->has_time ? ERR_OK : restic_snapshots_check_read(all, why);
     if (err) return err;
     const restic_snapshot_t *own = restic_snapshots_find(all, volume->owner, before_ms);
     const restic_snapshot_t *other = restic_snapshots_find(all, "", before_ms);
     if (own) *ret = *own;
     if (own) return ERR_OK;
-    if (!other) return why_set(why, ERR_NOT_FOUND, "%s has no such copy", restic->repository);
+    if (!other) return why_set(why, ERR_NOT_FOUND, "%s has no such copy", restic.repository);
     return why_set(why, ERR_NOT_FOUND,
                    "the copies of its volume are of the claim %1$s. If those are the right data, "
                    "restore `--only %1$s`",
                    other->label);
 }
 
-// Returns 0 if it is not known. `mode` is that of `restic stats`.
-static int64_t find_size(const restic_t *restic, const char *id, const char *mode) {
+int64_t volume_step_copy_size(const restic_t *restic, const char *id, const char *mode) {
     restic_result_t stats;
     if (restic_run(restic, RESTIC_WORDS("stats", id, "--no-lock", "--json", "--mode", mode), &stats,
                    &(why_t){}))
@@ -66,12 +67,12 @@ static err_t check_room(const node_step_t *step, const Steps__Volume *volume, co
                         restic_t *restic, why_t *why) {
     int64_t needed = volume->bytes;
     struct statvfs disk;
-    if (!needed && id) needed = find_size(restic, id, "restore-size");
+    if (!needed && id) needed = volume_step_copy_size(restic, id, "restore-size");
     if (statvfs(arena_printf(step->arena, "%s" VOLUME_COPIES, step->node.data), &disk))
         return ERR_OK;
     const uint64_t room = (uint64_t)disk.f_bavail * disk.f_frsize;
     if ((uint64_t)needed > room && !volume->bytes) {
-        needed = find_size(restic, id, "raw-data");
+        needed = volume_step_copy_size(restic, id, "raw-data");
         restic->check = watch_room;
         restic->check_arg = (void *)step;
     }
@@ -193,8 +194,7 @@ err_t volume_step_fetch(const node_step_t *step, why_t *why) {
     restic_snapshots_t all = {0};
     const bool has_data = !step->request->fetch->is_empty;
     err_t err = has_data ? restic_snapshots_list(&restic, &all, why) : ERR_OK;
-    if (!err && has_data)
-        err = choose_snapshot(&restic, volume, step->request->fetch, all, &snapshot, why);
+    if (!err && has_data) err = volume_step_choose_copy(step, all, &snapshot, why);
     if (!err) err = volume_stage_lock(step->arena, &step->node, why);
     if (err) return err;
     NODE_STEP_RESULT(step, fetch)->timemillis = snapshot.wall_ms;

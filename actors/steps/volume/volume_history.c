@@ -96,6 +96,10 @@ void volume_history_begin(arena_t *arena, const char *files, restic_snapshots_t 
     (void)store(arena, files, copy_history_with((copy_history_t){0}, copy_history_last(all)));
 }
 
+bool volume_history_exists(const char *files) { return getxattr(files, ATTRIBUTE, nullptr, 0) > 0; }
+
+void volume_history_forget(const char *files) { (void)removexattr(files, ATTRIBUTE); }
+
 err_t volume_history_mark_fetched(const node_step_t *step, const char *fetched,
                                   restic_snapshots_t all, why_t *why) {
     arena_t *arena = step->arena;
@@ -133,10 +137,10 @@ err_t volume_history_check(const node_step_t *step, size_t index, const char *fi
     const char *text = arena_printf(
         arena,
         "a later copy is not from this folder. Compare them: `sudo troupe restore --only %s --as "
-        "NAME`. If the copy is better, omit --as; the folder goes to the trash. If the folder is: "
+        "%s`. If the copy is better, omit --as; the folder goes to the trash. If the folder is: "
         "`troupectl annotate --overwrite pv "
         "%s " BACKUP_REPLACES_KEY "=%.8s`",
-        volume->owner, volume->name, unknown->id);
+        volume->owner, volume->place ? "NODE:/PATH" : "NAME", volume->name, unknown->id);
     (void)!write_mark(mark, text, NULL);
     volume_changed_notify(&step->node);
     return why_set(why, ERR_CONFLICT, "%s", text);

@@ -20,6 +20,10 @@ const char *volume_history_advance(const node_step_t *step, size_t index, const 
 
 // Gives fetched files the history of the whole repository, whichever copy they are from.
 void volume_history_begin(arena_t *arena, const char *files, restic_snapshots_t all);
+// Returns true if a copy was made from these files, or they are from one.
+bool volume_history_exists(const char *files);
+// Afterwards the files continue the history of their place.
+void volume_history_forget(const char *files);
 // Call it before `fetched` becomes the folder of the first volume.
 err_t volume_history_mark_fetched(const node_step_t *step, const char *fetched,
                                   restic_snapshots_t all, why_t *why) MUST_USE;

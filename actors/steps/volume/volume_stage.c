@@ -141,7 +141,8 @@ static int mark_file(const FTSENT *file, stage_walk_t *state) {
     CLEANUP(close_fdp) int fd = open(file->fts_accpath, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     if (fd < 0) return errno == ENOENT ? 0 : errno;
     (void)sync_file_range(fd, 0, 0, SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE);
-    return futimens(fd, times) && errno != EPERM ? errno : 0; // EPERM: it is immutable
+    // The file may be immutable, or on a driver's read-only mount.
+    return futimens(fd, times) && errno != EPERM && errno != EROFS ? errno : 0;
 }
 
 err_t volume_stage_mark_changed(int64_t since_wall_ms, why_t *why) {

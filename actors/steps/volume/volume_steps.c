@@ -8,17 +8,18 @@
 restic_t volume_step_restic(const node_step_t *step, size_t index) {
     const Steps__Access *access = step->request->access;
     const Steps__Volume *volume = step->request->volumes[index];
-    return (restic_t){.arena = step->arena,
-                      .repository = arena_printf(step->arena, "%s/volumes/%s", access->location,
-                                                 volume->folder),
-                      .name = arena_printf(step->arena, "volumes/%s", volume->folder),
-                      .password = access->passwords[index],
-                      .variables = access->variables,
-                      .variables_len = access->n_variables,
-                      .data_dir = step->node.data,
-                      .subject = volume->claim,
-                      .volume = *volume->name ? volume->name : NULL,
-                      .has_had_copies = volume->has_had_copies};
+    return (restic_t){
+        .arena = step->arena,
+        .repository = arena_printf(step->arena, "%s/volumes/%s", access->location, volume->folder),
+        .name = arena_printf(step->arena, "volumes/%s", volume->folder),
+        .password = access->passwords[index],
+        .variables = access->variables,
+        .variables_len = access->n_variables,
+        .data_dir = step->node.data,
+        .subject = volume->claim,
+        .volume =
+            *volume->name && volume->place != STEPS__VOLUME__PLACE__IMAGES ? volume->name : NULL,
+        .has_had_copies = volume->has_had_copies};
 }
 
 const char *volume_step_folder(const node_step_t *step, size_t index) {

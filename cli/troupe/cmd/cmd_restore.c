@@ -4,9 +4,10 @@
 // The other machines accept that key already. If that master returns, it is stopped
 // (former_master.h). The steps are in an order that can be repeated:
 //
-//     DATA/pki ─► the store ─► the other files ─► DATA/last-start.yaml ─► start
+//     DATA/pki ─► the store ─► the other files ─► DATA/last-start.yaml ─► images ─► start
 #include "actors/machine/admin/admin_api.h"
 #include "actors/machine/admin/closed_master.h"
+#include "actors/machine/admin/node_images.h"
 #include "actors/machine/admin/snapshot_ops.h"
 #include "actors/machine/backup/backup_age.h"
 #include "actors/machine/backup/backup_config.h"
@@ -37,6 +38,7 @@
 #include "actors/machine/topology/builtin.h"
 #include "actors/machine/topology/successor_file.h"
 #include "actors/shared/volumes/lost_paths.h"
+#include "actors/steps/backup/backup_images.h"
 #include "actors/steps/backup/location_files.h"
 #include "actors/steps/backup/policy_sync.h"
 #include "actors/store/disk_actor.h"
@@ -53,7 +55,7 @@
 typedef struct {
     store_ops_t ops;
     const char *identity, *location, *before, *backup;
-    bool only_keys, only_volumes;
+    bool only_keys, only_volumes, only_images;
     restore_order_t order;
 } restore_flags_t;
 
@@ -66,8 +68,10 @@ static const option_t options[] = {
      "instead of FILE: the newest backup in this backupLocation, with the volumes"},
     {"volumes", 0, OPTION_FLAG, offsetof(restore_flags_t, only_volumes), NULL,
      "only fetch the volumes that are missing on their nodes"},
+    {"images", 0, OPTION_FLAG, offsetof(restore_flags_t, only_images), NULL,
+     "only fetch the imported images that this master lacks"},
     {"only", 0, OPTION_STRING, offsetof(restore_flags_t, order.part), "NAMESPACE[/CLAIM]",
-     "only bring this back from the backup repository, while the cluster runs"},
+     "only bring this, or the folder NODE:/PATH, back while the cluster runs"},
     {"as", 0, OPTION_STRING, offsetof(restore_flags_t, order.as), "NAME",
      "with --only: its new name"},
     {"to", 0, OPTION_STRING, offsetof(restore_flags_t, order.node), "NODE",
@@ -94,6 +98,8 @@ typedef struct {
     snapshot_content_t content;
     const char *topology;
     successor_t successor;
+    const location_t *location; // where the backup is from; NULL: from a file
+    catalog_choice_t choice;
 } restore_job_t;
 
 #define OLD_MANIFESTS MANIFEST_FOLDER ".from-backup"
@@ -416,6 +422,25 @@ static void suspend_policy(const restore_job_t *job) {
         (void)!policy_sync_store(job->arena, vars, client, &set_up, &why);
 }
 
+static err_t fetch_images(const location_t *l, catalog_choice_t choice, size_t *ret_added,
+                          why_t *why) {
+    const char *folder = node_images_settings(l->arena, l->vars).images_dir;
+    const err_t err = backup_images_restore(l, choice, folder, ret_added, why);
+    if (*ret_added)
+        printf("Files of imported images that are back in %s: %zu\n", folder, *ret_added);
+    return err ? why_wrap(why, err, "the imported images are NOT back") : ERR_OK;
+}
+
+// Without its images the cluster still serves the other applications.
+static void try_images(const restore_job_t *job) {
+    size_t added;
+    why_t why;
+    if (job->location && job->successor.is_new_machine &&
+        fetch_images(job->location, job->choice, &added, &why))
+        printf("%s\nRemove the cause, and type: sudo troupe restore --images%s\n", why.text,
+               job->successor.choice);
+}
+
 static err_t restore(const restore_job_t *job, why_t *why) {
     const successor_t *s = &job->successor;
     const topology_vars_t *vars = &job->ops->vars;
@@ -433,6 +458,7 @@ static err_t restore(const restore_job_t *job, why_t *why) {
     if (!err) err = successor_prepare(s, &lock, why);
     if (!err) err = write_keys(job, KEY_OCCASION_RESTORE, why);
     if (!err) err = s->is_new_machine ? write_machine(job, why) : write_store(job, why);
+    if (!err) try_images(job);
     close_fdp(&lock);
     if (!err) err = successor_start(s, job->topology, why);
     if (!err) suspend_policy(job);
@@ -523,20 +549,21 @@ static const char *choice_options(arena_t *arena, const restore_flags_t *flags) 
 
 static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path, why_t *why) {
     restore_order_t *order = &flags->order;
-    bool is_partial = order->part || flags->only_volumes;
+    bool is_partial = order->part || flags->only_volumes || flags->only_images;
     int64_t seconds = INT64_MAX / 1000 - 1;
     int32_t nanos;
     if (!path && !is_partial && !flags->location && !flags->backup)
         return why_set(why, ERR_USAGE, "name the file of a backup, --backup or --location");
     if (path && (is_partial || flags->location || flags->before || flags->backup))
-        return why_set(why, ERR_USAGE,
-                       "--location, --volumes, --only, --backup and --before take no FILE");
+        return why_set(
+            why, ERR_USAGE,
+            "--location, --volumes, --images, --only, --backup and --before take no FILE");
     if (flags->backup && !*flags->backup)
         return why_set(why, ERR_USAGE, "--backup: want a name of `troupe backup --list`");
     if (!order->part && (order->as || order->node || order->namespace_uid))
         return why_set(why, ERR_USAGE, "--as, --to and --namespace-uid need --only");
-    if (!!order->part + flags->only_volumes + flags->only_keys > 1)
-        return why_set(why, ERR_USAGE, "choose one of --only, --volumes and --keys");
+    if (!!order->part + flags->only_volumes + flags->only_images + flags->only_keys > 1)
+        return why_set(why, ERR_USAGE, "choose one of --only, --volumes, --images and --keys");
     if (flags->before && rfc3339_parse(flags->before, strlen(flags->before), &seconds, &nanos))
         return why_set(why, ERR_USAGE, "--before: want a time such as 2026-12-24T18:00:00Z");
     order->choice = (catalog_choice_t){.backup = or_empty(flags->backup),
@@ -550,10 +577,21 @@ static err_t read_order(arena_t *arena, restore_flags_t *flags, const char *path
     return ERR_OK;
 }
 
+static err_t restore_images(const location_t *l, const restore_flags_t *flags, why_t *why) {
+    size_t added;
+    if (flags->ops.dry_run)
+        return store_confirm(&flags->ops, "The images that this master lacks would be fetched.",
+                             why);
+    const err_t err = fetch_images(l, flags->order.choice, &added, why);
+    if (!err && !added) puts("The backup has no imported image that this master lacks.");
+    return err;
+}
+
 static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, why_t *why) {
     location_t location;
     err_t err = location_find(arena, &flags->ops.vars, flags->location, &location, why);
     if (err) return err;
+    if (flags->only_images) return restore_images(&location, flags, why);
     if (flags->order.part) return restore_only(&location, &flags->order, why);
     err = restore_missing(&location, &flags->order, why);
     if (err) return err;
@@ -567,12 +605,13 @@ static err_t restore_in_cluster(arena_t *arena, const restore_flags_t *flags, wh
 
 static err_t fetch_backup(restore_job_t *job, const restore_flags_t *flags, int *ret_fd,
                           why_t *why) {
-    location_t location;
+    location_t *location = ARENA_NEW(job->arena, location_t);
     restic_snapshots_t files;
-    err_t err = location_find(job->arena, &flags->ops.vars, flags->location, &location, why);
-    if (!err)
-        err = location_files_list(&location, flags->order.choice, &files, &job->was_encrypted, why);
-    if (!err) err = location_files_get(&location, files.at->id, ret_fd, why);
+    job->location = location;
+    job->choice = flags->order.choice;
+    err_t err = location_find(job->arena, &flags->ops.vars, flags->location, location, why);
+    if (!err) err = location_files_list(location, job->choice, &files, &job->was_encrypted, why);
+    if (!err) err = location_files_get(location, files.at->id, ret_fd, why);
     job->path = arena_printf(job->arena, "/proc/self/fd/%d", *ret_fd);
     return err;
 }
@@ -586,7 +625,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     if (err) return err;
     if (flags.ops.help)
         return cmd_help(
-            "troupe restore FILE | --backup NAME | --location URL | --volumes | --only "
+            "troupe restore FILE | --backup NAME | --location URL | --volumes | --images | --only "
             "NAMESPACE[/CLAIM] [OPTIONS]",
             "Brings the cluster back from a backup, and starts it. Type it on one of its "
             "masters, or on an\nempty machine. It says what will be lost and asks. "
@@ -597,7 +636,7 @@ err_t cmd_restore(int argc, char **argv, why_t *why) {
     CLEANUP(close_fdp) int fetched = -1, plain = -1;
     err = read_order(&arena, &flags, job.path, why);
     if (!err) err = admin_vars_complete(&arena, &flags.ops.vars, why);
-    if (!err && (flags.order.part || flags.only_volumes))
+    if (!err && (flags.order.part || flags.only_volumes || flags.only_images))
         return store_result(job.ops, restore_in_cluster(&arena, &flags, why), why);
     if (!err && !flags.ops.dry_run) err = detached_begin(flags.ops.vars.run, argc, argv, why);
     if (!err) err = data_choice_check(&flags.ops.vars, false, why);

@@ -1,9 +1,10 @@
 // volume - lists the volumes and the trash of this node, gives data back to a claim, moves a claim,
-// and compares or chooses the copies of a replicated one.
+// compares or chooses the copies of a replicated one, and adds a node's folder to the backups.
 #include "actors/machine/admin/admin_api.h"
 #include "actors/machine/topology/vars.h"
 #include "actors/steps/volume/own_volumes.h"
 #include "cli/troupe/cmd.h"
+#include "cli/troupe/operations/volume_folder.h"
 #include "cli/troupe/operations/volume_move.h"
 #include <unistd.h>
 
@@ -78,7 +79,8 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
         return cmd_help(
             "troupe volume list | restore NAME [NAMESPACE/CLAIM] [OPTIONS]\n"
             "       troupe volume move | promote NAMESPACE/CLAIM NODE [OPTIONS]\n"
-            "       troupe volume verify NAMESPACE/CLAIM [OPTIONS]",
+            "       troupe volume verify NAMESPACE/CLAIM [OPTIONS]\n"
+            "       troupe volume add-folder | remove-folder NODE:/PATH [OPTIONS]",
             "list     shows this node's volumes of Troupe's own classes, its trash, and "
             "folders\n         without a claim\n"
             "restore  gives such data to a claim; default: the one that had them. The "
@@ -87,17 +89,22 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
             "Type it on a master\n"
             "promote  goes on with that node's copy of a replicated claim, also if it "
             "is outdated.\n         Type it on a master\n"
-            "verify   compares the two copies of a replicated claim. Type it on a master",
+            "verify   compares the two copies of a replicated claim. Type it on a master\n"
+            "add-folder, remove-folder\n         adds a folder of a node to the backups, as for a "
+            "hostPath, or ends that.\n         Type it on a master",
             options);
     bool is_list = len == 1 && streq(words[0], "list");
     bool is_move = len == WORDS_MAX && streq(words[0], "move");
     bool is_promote = len == WORDS_MAX && streq(words[0], "promote");
     bool is_verify = len == 2 && streq(words[0], "verify");
-    if (!is_list && !is_move && !is_promote && !is_verify &&
+    const bool adds = len == 2 && streq(words[0], "add-folder");
+    const bool removes = len == 2 && streq(words[0], "remove-folder");
+    if (!is_list && !is_move && !is_promote && !is_verify && !adds && !removes &&
         (len < 2 || !streq(words[0], "restore")))
         return why_set(why, ERR_USAGE,
                        "say `list`, `restore` and a name from that list, `verify` and "
-                       "NAMESPACE/CLAIM, or `move` or `promote` "
+                       "NAMESPACE/CLAIM, `add-folder` or `remove-folder` and NODE:/PATH, or `move` "
+                       "or `promote` "
                        "and NAMESPACE/CLAIM NODE");
     if (args.ops.dry_run && !is_move && !is_promote)
         return why_set(why, ERR_USAGE, "only `move` and `promote` have --dry-run");
@@ -105,6 +112,8 @@ err_t cmd_volume(int argc, char **argv, why_t *why) {
     arena_t arena CLEANUP(arena_done) = {0};
     err = admin_vars_complete(&arena, &args.ops.vars, why);
     if (err) return err;
+    if (adds) return volume_folder_add(&arena, &args.ops.vars, words[1], why);
+    if (removes) return volume_folder_remove(&arena, &args.ops.vars, words[1], why);
     if (is_move) return volume_move(&args.ops, words[1], words[2], args.replicates, why);
     if (is_promote) return volume_promote(&args.ops, words[1], words[2], why);
     if (is_verify) return volume_verify(&args.ops, words[1], why);

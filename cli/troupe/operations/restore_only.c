@@ -1,6 +1,9 @@
 // restore_only - `troupe restore --only`: a namespace or a claim, while the cluster runs on.
+#include "actors/shared/restore/namespace_owner.h"
 #include "actors/shared/restore/restore_survey.h"
 #include "actors/shared/steps/step_key.h"
+#include "actors/shared/volumes/joined_folder.h"
+#include "actors/shared/volumes/local_volume.h"
 #include "actors/steps/backup/backup_part.h"
 #include "cli/troupe/operations/restore_verb.h"
 #include "runtime/api/message/msg.h"
@@ -13,7 +16,8 @@ enum { POD_END_MS = 2 * 60 * 1000, POLL_MS = 1000 };
 static err_t read_names(arena_t *arena, const restore_order_t *order, Operations__RestorePart *only,
                         why_t *why) {
     char *part = arena_strdup(arena, order->part);
-    char *as = arena_strdup(arena, order->as ? order->as : part);
+    const bool has_name = order->as && !joined_folder_is_meant(order->as);
+    char *as = arena_strdup(arena, has_name ? order->as : part);
     only->namespace_ = strsep(&part, "/");
     only->claim = part;
     only->newnamespace = only->claim && !strchr(as, '/') ? only->namespace_ : strsep(&as, "/");
@@ -69,6 +73,42 @@ static err_t survey_after_pods(restore_verb_t *v, why_t *why) {
     return err;
 }
 
+// Returns the claim's volume if the backup has copied it from the mount of a driver, else NULL.
+static const char *find_driver_volume(const backup_part_t *b) {
+    arena_t *arena = b->location->arena;
+    const Core__PersistentVolumeClaim *claim =
+        b->claim
+            ? restore_batch_find(arena, b->content, &persistentvolumeclaim_kind, b->ns, b->claim)
+            : NULL;
+    const Core__PersistentVolume *volume =
+        claim ? restore_batch_find(arena, b->content, &persistentvolume_kind, "",
+                                   claim->spec->volumename)
+              : NULL;
+    return volume && local_volume_is_mounted_by_driver(volume) &&
+                   local_volume_wants_backup(volume, claim)
+               ? volume->metadata->name
+               : NULL;
+}
+
+static err_t check_same_namespace(const restore_verb_t *v, const backup_part_t *b,
+                                  const restore_order_t *order, why_t *why) {
+    arena_t *arena = b->location->arena;
+    void *present;
+    if (order->as) return ERR_OK;
+    const err_t err =
+        admin_get(v->follower.client, arena, &namespace_kind, "", b->ns, &present, why);
+    if (err) return err;
+    const char *uid = object_meta_read(present)->uid;
+    if (streq(or_empty(order->namespace_uid), uid) ||
+        namespace_owner_is_same(present, restore_batch_find(arena, b->content, &namespace_kind,
+                                                            b->ns, b->ns)))
+        return ERR_OK;
+    return why_set(why, ERR_CONFLICT,
+                   "the namespace %s was created again, and may have another owner. To give it the "
+                   "data all the same, add --namespace-uid %s",
+                   b->ns, uid);
+}
+
 static err_t restore(restore_verb_t *v, const location_t *l, const restore_order_t *order,
                      why_t *why) {
     backup_part_t backup = {.location = l,
@@ -79,6 +119,14 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
     char time[TIME_TEXT_MAX];
     err_t err = backup_part_find(&backup, why);
     if (err) return err;
+    const char *of_driver = find_driver_volume(&backup);
+    if (of_driver) {
+        err = check_same_namespace(v, &backup, order, why);
+        return err ? err : restore_named(v, l, order, of_driver, why);
+    }
+    if (order->as && joined_folder_is_meant(order->as))
+        return why_set(why, ERR_USAGE,
+                       "--as takes a folder only for a folder, or a driver's claim");
     v->batch.part = backup.content;
     v->batch.options = order->repeat;
     err = survey_after_pods(v, why);
@@ -112,9 +160,11 @@ static err_t restore(restore_verb_t *v, const location_t *l, const restore_order
 err_t restore_only(const location_t *l, const restore_order_t *order, why_t *why) {
     Operations__RestorePart *only = msg_new(l->arena, &operations__restore_part__descriptor);
     CLEANUP(restore_verb_done) restore_verb_t v = {0};
-    err_t err = read_names(l->arena, order, only, why);
+    const bool is_folder = joined_folder_is_meant(order->part);
+    err_t err = is_folder ? ERR_OK : read_names(l->arena, order, only, why);
     if (!err) err = restore_verb_init(&v, l->arena, order->ops, 0, why);
     if (err) return err;
+    if (is_folder) return restore_named(&v, l, order, NULL, why);
     v.spec->only = only;
     return restore(&v, l, order, why);
 }

@@ -15,7 +15,7 @@ typedef struct {
     catalog_choice_t choice;
     bool has_location;         // the user has named the location
     const char *identity;      // for encrypted files; may be NULL
-    const char *part;          // "NAMESPACE" or "NAMESPACE/CLAIM"
+    const char *part;          // "NAMESPACE", "NAMESPACE/CLAIM" or "NODE:/PATH"
     const char *as, *node;     // may be NULL
     const char *namespace_uid; // see restore_consent.h
     const char *repeat;        // the options that another command needs for the same copies
@@ -47,6 +47,10 @@ err_t restore_verb_run_from(restore_verb_t *v, const location_t *l, const restor
 // Creates what is missing of `order->part`, from the newest backup that has it. Of the objects that
 // exist, only a claim that is named gets other data. In restore_only.c.
 err_t restore_only(const location_t *l, const restore_order_t *order, why_t *why) MUST_USE;
+// The same for a folder of a node, or for a claim that had the `volume` of a driver. For a folder
+// `volume` is NULL. In restore_named.c.
+[[nodiscard]] err_t restore_named(restore_verb_t *v, const location_t *l,
+                                  const restore_order_t *order, const char *volume, why_t *why);
 // Fetches each volume whose folder is missing on its node. It waits for nodes that are not Ready.
 // In restore_missing.c.
 err_t restore_missing(const location_t *l, const restore_order_t *order, why_t *why) MUST_USE;

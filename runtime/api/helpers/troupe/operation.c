@@ -64,6 +64,7 @@ static bool undeletes_same(const Operations__RestoreDeleted *a,
 
 static bool restores_same(const Operations__RestoreSpec *a, const Operations__RestoreSpec *b) {
     if (a->deleted && b->deleted) return undeletes_same(a->deleted, b->deleted);
+    if (a->folder && b->folder) return is_same_text(a->folder->source, b->folder->source);
     if (a->only && b->only)
         return is_same_text(a->only->namespace_, b->only->namespace_) &&
                is_same_text(a->only->claim, b->only->claim);

@@ -104,19 +104,29 @@ static void check_part(const Operations__RestorePart *only, field_errors_t *e) {
             check_rule(e, PATH(path, names[i][0]), names[i][1], rule_dns_subdomain);
 }
 
+// The plan checks the form of a folder.
+static void check_folder(const Operations__RestoreFolder *folder, field_errors_t *e) {
+    const path_t *path = PATH(PATH(ROOT, "spec"), "folder");
+    require(e, path, "source", folder->source);
+    if (!strchr(or_empty(folder->source), ':')) require(e, path, "volume", folder->volume);
+    if (!is_empty(folder->volume))
+        check_rule(e, PATH(path, "volume"), folder->volume, rule_dns_subdomain);
+}
+
 static void restore_validate(const ProtobufCMessage *obj, const ProtobufCMessage *old,
                              field_errors_t *e) {
     const Operations__RestoreSpec *spec = ((const Operations__Restore *)obj)->spec;
     const path_t *path = PATH(ROOT, "spec");
     check_operation((const operation_t *)obj, (const operation_t *)old, e);
     check_name(e, "node", spec->node, false);
-    if (!!spec->deleted + !!spec->only + !!spec->missingvolumes != 1)
-        tell_required(e, path, "set one of `deleted`, `only` and `missingVolumes`");
+    if (!!spec->deleted + !!spec->only + !!spec->folder + !!spec->missingvolumes != 1)
+        tell_required(e, path, "set one of `deleted`, `only`, `folder` and `missingVolumes`");
     if (spec->missingvolumes && (spec->n_namespaceuids || !is_empty(spec->planhash)))
         tell_forbidden(e, path, "`missingVolumes` has no `namespaceUIDs` and no `planHash`");
     check_name(e, "volumesOf", spec->volumesof, false);
     if (!is_empty(spec->volumesof) && !spec->missingvolumes)
         tell_forbidden(e, path, "`volumesOf` needs `missingVolumes`");
+    if (spec->folder) check_folder(spec->folder, e);
     if (spec->only) check_part(spec->only, e);
     if (!spec->deleted) return;
     require(e, PATH(path, "deleted"), "resource", spec->deleted->resource);
@@ -161,6 +171,7 @@ CELL(restore_subject, Operations__Restore) {
     if (deleted)
         return arena_printf(a, "deleted %s/%s", or_empty(deleted->resource),
                             or_empty(deleted->name));
+    if (o->spec && o->spec->folder) return o->spec->folder->source;
     if (!only) return "missing volumes";
     return arena_printf(a, "%s%s%s", or_empty(only->namespace_), is_empty(only->claim) ? "" : "/",
                         or_empty(only->claim));

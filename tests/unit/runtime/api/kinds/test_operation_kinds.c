@@ -46,7 +46,10 @@ Test(operation_kinds, a_restore_has_one_form)
     static const valid_row_t rows[] = {
         {NULL, ""},
         {"{\"spec\":{\"missingVolumes\":true}}",
-         "spec: Required value: set one of `deleted`, `only` and `missingVolumes`"},
+         "spec: Required value: set one of `deleted`, `only`, `folder` and `missingVolumes`"},
+        {"{\"spec\":{\"only\":null,\"folder\":{\"source\":\"w1:/srv\"}}}", ""},
+        {"{\"spec\":{\"only\":null,\"folder\":{\"source\":\"shop/db\"}}}",
+         "spec.folder.volume: Required value"},
         {"{\"spec\":{\"only\":{\"newClaim\":\"b\"}}}", "spec.only.claim: Required value"},
         {"{\"spec\":{\"only\":null,\"deleted\":{\"resource\":\"ns\"}}}",
          "spec.deleted.name: Required value"}};
