@@ -100,6 +100,7 @@ static err_t write_without_cluster(arena_t *arena, const backup_flags_t *flags, 
     (void)signal(SIGTERM, SIG_DFL);
     err_t err = backup_local_run(arena, &flags->ops.vars, BACKUP_LOCAL_TYPED, &summary, why);
     if (*summary) puts(summary);
+    (void)fflush(stdout);
     if (!err) err = backup_config_read(arena, &flags->ops.vars, &config, why);
     if (err || is_empty(config.location)) return err;
     return why_set(why, ERR_UNAVAILABLE, "nothing has gone to the backup repository: %s", cause);

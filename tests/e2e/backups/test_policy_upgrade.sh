@@ -17,7 +17,7 @@ mkdir "$NAS" "$WORK/other"
 settings() { echo "{backupLocation: $2, backupKeep: $3}" > "$WORK/$1/config/config.yaml"; } # HOST FOLDER KEEP
 restart() { troupe "$1" down --run-dir "$WORK/$1/run" > /dev/null; t "$1" up -d > /dev/null; await 60 ctl_on "$1" wait --for=condition=Ready node --all; }
 voters_are() { [ "$(t m1 member list --timeout 3 | grep -cE 'voter +[0-9]+ +0 ')" = "$1" ]; }
-listed() { t m1 backup --list | awk '$6 == "good"' | wc -l; }
+listed() { t m1 backup --list | grep -c '^m[123]-'; }
 policy() { ctl get backuppolicy cluster -o "jsonpath=$1"; }
 
 read -ra line <<< "$(cluster m1 init | join_line)"
@@ -41,14 +41,15 @@ restart m2; restart m3
 check "after the last master the cluster has a policy" until_true 90 ctl get backuppolicy cluster
 ctl patch backuppolicy cluster --type merge -p '{"spec": {"timeZone": "Europe/Berlin"}}' > /dev/null
 check_text "a master that had no location makes a backup" 'in the backup repository as m3-' "$(t m3 backup)"
-check "the lower number of one master deletes at most one ($before)" test "$(listed)" -ge "$before"
+check "the lower number of one master deletes at most one" test "$before" -ge 3 -a "$(listed)" -ge "$before"
 check_text "the policy has the outcome" '^m3 Succeeded$' "$(policy '{.status.last.node} {.status.last.phase}')"
 echo 'backupLocation: ""' > "$WORK/m3/config/config.yaml"
 check "an empty value is not overridden" prints_no_line 'in the backup repository' t m3 backup
 
-BIN=$OLD; for h in m3 m2 m1; do restart $h; done
 before=$(listed)
-check "after the way back 0.4.0 lists the backups" test "$before" -ge 3
+BIN=$OLD; for h in m3 m2 m1; do restart $h; done
+check_text "after the way back 0.4.0 lists the backups" "^m3-.* good" "$(t m1 backup --list)"
+check_text "all of them" "^$before$" "$(listed)"
 check "makes another one" t m2 backup
 check "and restores a claim" t m2 restore --only default/db --as again --yes
 check "its status names no object that it does not know" prints_no_line '[Pp]olicy|set aside' t m2 status

@@ -16,10 +16,12 @@ Test(operation_kinds, a_move_names_its_claim_and_node)
     ASSERT_NO_LEAKS();
 }
 
-Test(operation_kinds, a_scheduled_backup_names_its_master)
+Test(operation_kinds, a_backup_that_repeats_a_file_names_its_master)
 {
-    static const valid_row_t rows[] = {
-        {NULL, ""}, {"{\"spec\":{\"scheduled\":true}}", "spec.node: Required value"}};
+    static const valid_row_t rows[] = {{NULL, ""},
+                                       {"{\"spec\":{\"scheduled\":true}}", ""},
+                                       {"{\"spec\":{\"reuseFile\":true}}",
+                                        "spec.node: Required value"}};
     valid_check_create("{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: b}}", rows,
                        LENGTH_OF(rows));
     ASSERT_NO_LEAKS();
