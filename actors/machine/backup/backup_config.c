@@ -114,7 +114,7 @@ static err_t add_set_up(arena_t *arena, const topology_vars_t *vars, const role_
     const node_t *taken = c->of_cluster = options_from_set_up(arena, sources, c, &set_up);
     c->typed_options = typed_options(arena, sources, &set_up);
     c->typed_for_cluster = typed_options(arena, nullptr, &set_up);
-    c->is_adopted = set_up.adopted_from;
+    c->is_adopted = set_up.adopted;
     c->has_interval |= node_get(taken, "interval") != NULL;
     c->has_keep |= node_get(taken, "keep") != NULL;
     if (node_get(taken, "location")) c->location_file = file;

@@ -4,8 +4,6 @@
 #include "runtime/base/fs.h"
 #include <unistd.h>
 
-#define HANDED_OVER "the BackupPolicy decides\n" // a restore leaves the file empty
-
 static const char *hold_file(arena_t *arena, const topology_vars_t *vars) {
     return arena_printf(arena, "%s/" BACKUP_HOLD_FILE, vars->data);
 }
@@ -26,14 +24,17 @@ err_t backup_hold_read_policy(arena_t *arena, const topology_vars_t *vars,
 
 bool backup_hold_is_here(arena_t *arena, const topology_vars_t *vars,
                          const Operations__BackupPolicy *policy) {
-    char text[sizeof HANDED_OVER] = "";
     const char *path = hold_file(arena, vars);
     if (fs_is_missing(path)) return false;
-    return !(policy && fs_read_start(path, text, sizeof text) && *text);
+    const int64_t number = fs_number_after(path, "");
+    return !number || number != backup_policy_number(policy, BACKUP_POLICY_RESUMED);
 }
 
-err_t backup_hold_hand_over(arena_t *arena, const topology_vars_t *vars, why_t *why) {
-    return fs_replace(hold_file(arena, vars), HANDED_OVER, strlen(HANDED_OVER), 0600, why);
+err_t backup_hold_write(arena_t *arena, const topology_vars_t *vars, int64_t number, why_t *why) {
+    const char *path = hold_file(arena, vars),
+               *line = arena_printf(arena, "%lld\n", (long long)number);
+    return fs_number_after(path, "") == number ? ERR_OK
+                                               : fs_replace(path, line, strlen(line), 0600, why);
 }
 
 void backup_hold_remove(arena_t *arena, const topology_vars_t *vars) {

@@ -15,7 +15,7 @@ err_t backup_set_up_parse(arena_t *arena, const char *text, backup_set_up_t *ret
     ret->env = env;
     ret->options = node_get(json, "options");
     ret->typed = node_get(json, "typed");
-    ret->adopted_from = node_get_str(json, "adoptedFrom");
+    ret->adopted = node_get(json, "adopted");
     ret->number = strtoll(or_empty(node_get_str(json, "number")), NULL, 10);
     return ERR_OK;
 }
@@ -30,8 +30,7 @@ err_t backup_set_up_print(arena_t *arena, const backup_set_up_t *set_up, const c
     node_put(arena, json, "number",
              node_str(arena, arena_printf(arena, "%lld", (long long)set_up->number)));
     if (set_up->typed) node_put(arena, json, "typed", node_dup(arena, set_up->typed));
-    if (set_up->adopted_from)
-        node_put(arena, json, "adoptedFrom", node_str(arena, set_up->adopted_from));
+    if (set_up->adopted) node_put(arena, json, "adopted", node_dup(arena, set_up->adopted));
     node_put(arena, json, "env", node_str(arena, env));
     node_put(arena, json, "options", node_dup(arena, set_up->options));
     node_write_json(json, &text);

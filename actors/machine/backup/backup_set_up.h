@@ -17,7 +17,8 @@ typedef struct {
     int64_t number;        // grows with each change, also over a restore
     const node_t
         *typed; // maps each flag that was typed for this address to that `number`; may be NULL
-    const char *adopted_from; // the master whose file has made it; NULL: a person has typed it
+    // Maps each master whose file has made it to its options there. NULL: a person has typed it.
+    const node_t *adopted;
 } backup_set_up_t;
 
 // `text` is as keyring_values_get returns it. Pure.

@@ -83,14 +83,16 @@ static const Operations__RetentionChange *policy_change(const Operations__Backup
     return nullptr;
 }
 
-int64_t backup_policy_plan_changed_ms(const Operations__BackupPolicy *policy, backup_policy_number_t number) {
+int64_t backup_policy_plan_changed_ms(const Operations__BackupPolicy *policy,
+                                      backup_policy_number_t number) {
     const Operations__RetentionChange *known = policy_change(policy->status, number.field);
     const char *repository = object_annotation(&policy->base, BACKUP_POLICY_REPOSITORY);
     if (!known || !streq(or_empty(policy->status->repository), or_empty(repository))) return 0;
     return known->value == number.value ? known->timemillis : 0;
 }
 
-static void policy_note_retention(const backup_policy_view_t *v, Operations__BackupPolicyStatus *s) {
+static void policy_note_retention(const backup_policy_view_t *v,
+                                  Operations__BackupPolicyStatus *s) {
     const backup_policy_retention_t numbers = backup_policy_retention(v->policy->spec);
     Operations__RetentionChange **all =
         ARENA_ARRAY(v->arena, Operations__RetentionChange *, LENGTH_OF(numbers.at));
@@ -170,7 +172,7 @@ static const Operations__Backup *policy_new_backup(const backup_policy_view_t *v
 // The wall clock may jump during a long wait.
 backup_policy_plan_t backup_policy_plan(const backup_policy_view_t *v) {
     const Operations__BackupPolicyStatus *status = policy_next_status(v);
-    const backup_schedule_t schedule = backup_policy_schedule(v->policy->spec, v->zone, v->now_wall_ms);
+    const backup_schedule_t schedule = backup_policy_schedule(v->policy, v->zone, v->now_wall_ms);
     if (!v->policy->status || !msg_equal(&status->base, &v->policy->status->base))
         return (backup_policy_plan_t){.status = status};
     const int64_t due_ms = schedule.interval_ms ? policy_due_in_ms(v, &schedule, status) : -1;

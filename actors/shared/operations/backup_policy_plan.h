@@ -1,5 +1,5 @@
-// backup_policy_plan - decides the status of the BackupPolicy from the Backups, and when the next one
-// begins. Pure.
+// backup_policy_plan - decides the status of the BackupPolicy from the Backups, and when the next
+// one begins. Pure.
 //
 // Each Backup that goes to the policy's repository counts, also a typed one. The status outlasts
 // the objects, of which only the last few stay. A Backup that has not stored its objects there is
@@ -16,7 +16,7 @@ typedef struct {
     object_list_t backups;
     int64_t now_wall_ms;
     // Since this leader has first seen the policy. Nodes need time after a boot, and a restore to
-    // suspend the policy.
+    // hold the policy.
     int64_t known_ms;
 } backup_policy_view_t;
 
@@ -28,4 +28,5 @@ typedef struct {
 
 backup_policy_plan_t backup_policy_plan(const backup_policy_view_t *view);
 // Returns when the retention's field has got its present value, or 0 if that is not known.
-int64_t backup_policy_plan_changed_ms(const Operations__BackupPolicy *policy, backup_policy_number_t number);
+int64_t backup_policy_plan_changed_ms(const Operations__BackupPolicy *policy,
+                                      backup_policy_number_t number);

@@ -17,7 +17,7 @@ void backup_policy_status_find_problems(const Operations__BackupPolicy *policy, 
                                         int64_t now_wall_ms, problems_t *out) {
     const Operations__BackupPolicyStatus *s = status_of(policy);
     const char *node = s->last && !is_empty(s->last->node) ? s->last->node : BACKUP_POLICY_NAME;
-    const backup_schedule_t schedule = backup_policy_schedule(policy->spec, nullptr, now_wall_ms);
+    const backup_schedule_t schedule = backup_policy_schedule(policy, nullptr, now_wall_ms);
     const Meta__Time *since =
         s->lastsenttime ? s->lastsenttime : policy->metadata->creationtimestamp;
     if (backup_policy_is_held(policy))

@@ -4,14 +4,16 @@
 //     a master's file ──► the set-up, in the keyring ──► the BackupPolicy
 //                 troupe backup --set-up ──┘      kubectl edit ──┘
 //
-// Each arrow carries only changes, so the last change of a value counts.
+// Each arrow carries only changes, so the last change of a value counts. Of several masters' files,
+// the set-up takes what loses nothing: the shortest interval, the longest retention, and
+// encryption.
 #pragma once
 #include "actors/machine/backup/backup_config.h"
 #include "actors/machine/backup/backup_set_up.h"
 
-// Returns true if this master's file may change the set-up: there is none, or that file has made
-// it.
-bool backup_adoption_is_source(const backup_set_up_t *present, const char *node);
+// Returns true if this master's file, with the address `url`, may change the set-up. It may if
+// there is none, if it has the same address as an adopted one, or if no other file has made that.
+bool backup_adoption_is_source(const backup_set_up_t *present, const char *node, const char *url);
 // Returns the set-up for these secrets and for the options that the master's files give. Its
 // `number` is that of `present` if nothing has changed.
 backup_set_up_t backup_adoption_set_up(arena_t *arena, const backup_set_up_t *present,

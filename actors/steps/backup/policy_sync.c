@@ -10,8 +10,10 @@
 #include "actors/shared/status/covered_volumes.h"
 #include "actors/steps/backup/backup_adoption.h"
 #include "actors/steps/rotation/shared_value.h"
+#include "runtime/api/codec/codec.h"
 #include "runtime/base/clock.h"
 #include "runtime/base/fs.h"
+#include "runtime/client/api_client.h"
 
 static err_t find_object(arena_t *arena, client_t *client, const kind_t *kind, const char *ns,
                          const char *name, void **ret, why_t *why) {
@@ -31,6 +33,21 @@ static err_t check_masters(arena_t *arena, client_t *client, why_t *why) {
 }
 
 // ---- the policy ---------------------------------------------------------------------------------
+// After a server-side apply, a person's apply of a few fields would remove the others.
+static err_t create_policy(arena_t *arena, client_t *client, const text_t *json, why_t *why) {
+    Api__Resource resource = api_resource(&backuppolicy_kind, "", "", "");
+    Api__Create request = API__CREATE__INIT;
+    manifests_t read;
+    void *reply;
+    const err_t err = manifests_read(arena, &scheme_compiled, "the policy", json->at, json->len,
+                                     true, &read, why);
+    if (err) return err;
+    const bytes_t packed = msg_pack(arena, read.at->obj);
+    request.resource = &resource;
+    request.object = (ProtobufCBinaryData){.len = packed.len, .data = (uint8_t *)packed.at};
+    return admin_ask(client, arena, &request.base, &api__reply__descriptor, &reply, why);
+}
+
 static err_t write_policy(arena_t *arena, client_t *client, bool exists, node_t *annotations,
                           node_t *spec, why_t *why) {
     node_t *object = node_new(arena, NODE_MAP), *meta = node_new(arena, NODE_MAP);
@@ -43,7 +60,21 @@ static err_t write_policy(arena_t *arena, client_t *client, bool exists, node_t 
     node_put(arena, object, "spec", spec);
     node_write_json(object, &json);
     return exists ? admin_patch(client, arena, &backuppolicy_kind, BACKUP_POLICY_NAME, json.at, why)
-                  : admin_apply(client, arena, json.at, why);
+                  : create_policy(arena, client, &json, why);
+}
+
+static node_t *number_node(arena_t *arena, int64_t number) {
+    return node_str(arena, arena_printf(arena, "%lld", (long long)number));
+}
+
+// Returns the number of the hold that the policy must have, or 0.
+static int64_t choose_hold(const Operations__BackupPolicy *policy, bool holds_here) {
+    const int64_t restored = backup_policy_number(policy, BACKUP_POLICY_RESTORED);
+    const int64_t resumed = backup_policy_number(policy, BACKUP_POLICY_RESUMED);
+    const int64_t least = (restored > resumed ? restored : resumed) + 1, now_ms = clock_wall_ms();
+    if (backup_policy_is_held(policy)) return restored;
+    if (!holds_here) return 0;
+    return now_ms > least ? now_ms : least;
 }
 
 err_t policy_sync_store(arena_t *arena, const topology_vars_t *vars, client_t *client,
@@ -57,11 +88,13 @@ err_t policy_sync_store(arena_t *arena, const topology_vars_t *vars, client_t *c
                           PREVIOUS_HOLD_NAME, &earlier_hold, why);
     if (err) return err;
     const char *applied = policy ? object_annotation(policy, BACKUP_POLICY_SET_UP) : nullptr;
-    const bool holds_here = backup_hold_is_here(arena, vars, policy);
+    const int64_t hold =
+        choose_hold(policy, earlier_hold || backup_hold_is_here(arena, vars, policy));
     node_t *spec = backup_adoption_spec(arena, set_up, applied, &applied);
     node_t *notes = node_new(arena, NODE_MAP);
-    if (!holds_here && policy && !backup_policy_is_held(policy)) backup_hold_remove(arena, vars);
-    if (!spec && !holds_here) return ERR_OK;
+    if (hold) err = backup_hold_write(arena, vars, hold, why);
+    if (!hold) backup_hold_remove(arena, vars);
+    if (err || (!spec && (!hold || backup_policy_is_held(policy)))) return err;
     if (spec) {
         const char *url = set_up->env.location;
         node_put(arena, notes, BACKUP_POLICY_REPOSITORY,
@@ -72,13 +105,8 @@ err_t policy_sync_store(arena_t *arena, const topology_vars_t *vars, client_t *c
     }
     if (!spec) spec = node_new(arena, NODE_MAP);
     if (!policy) node_put(arena, spec, "timeZone", node_str(arena, backup_due_zone_name(arena)));
-    if (holds_here || earlier_hold) {
-        node_put(arena, notes, BACKUP_POLICY_RESTORED, node_str(arena, "true"));
-        node_put(arena, spec, "suspend", node_new(arena, NODE_BOOL));
-        node_get(spec, "suspend")->is_true = true;
-    }
-    err = write_policy(arena, client, policy, notes, spec, why);
-    return err || !holds_here ? err : backup_hold_hand_over(arena, vars, why);
+    if (hold) node_put(arena, notes, BACKUP_POLICY_RESTORED, number_node(arena, hold));
+    return write_policy(arena, client, policy, notes, spec, why);
 }
 
 err_t policy_sync_delete(arena_t *arena, client_t *client, why_t *why) {
@@ -90,9 +118,12 @@ err_t policy_sync_resume(arena_t *arena, const topology_vars_t *vars, client_t *
                          why_t *why) {
     const Operations__BackupPolicy *policy;
     err_t err = backup_hold_read_policy(arena, vars, &policy, why);
-    if (!err && backup_policy_is_held(policy))
-        err = admin_patch(client, arena, &backuppolicy_kind, BACKUP_POLICY_NAME,
-                          "{\"spec\":{\"suspend\":false}}", why);
+    if (!err && backup_policy_is_held(policy)) {
+        node_t *notes = node_new(arena, NODE_MAP);
+        node_put(arena, notes, BACKUP_POLICY_RESUMED,
+                 number_node(arena, backup_policy_number(policy, BACKUP_POLICY_RESTORED)));
+        err = write_policy(arena, client, true, notes, node_new(arena, NODE_MAP), why);
+    }
     if (err) return err;
     backup_hold_remove(arena, vars);
     (void)!admin_delete(client, arena, &configmap_kind, PREVIOUS_HOLD_NAMESPACE, PREVIOUS_HOLD_NAME,
@@ -118,10 +149,12 @@ static err_t read_secrets(arena_t *arena, const topology_vars_t *vars, const cha
     return ERR_OK;
 }
 
-// Masters that are down get the value when they return.
+// The first adoption waits for all masters, since each may add its numbers. Later, masters that are
+// down get the value when they return.
 static err_t share(arena_t *arena, const store_ops_t *ops, client_t *client,
                    const backup_set_up_t *present, const char *value, why_t *why) {
-    shared_value_t v = {.arena = arena, .client = client, .ops = ops, .forces = true};
+    shared_value_t v = {
+        .arena = arena, .client = client, .ops = ops, .forces = present->env.location};
     backup_set_up_t now;
     const char *late;
     err_t err = shared_value_begin(&v, why);
@@ -138,15 +171,16 @@ static err_t adopt(arena_t *arena, const store_ops_t *ops, client_t *client,
     backup_env_t env = {};
     const char *value = "";
     err_t err = backup_config_read_own(arena, &ops->vars, &own, why);
-    if (err || !own.location_file || !backup_adoption_is_source(&present, ops->vars.node))
-        return err;
-    if (is_empty(own.location)) {
+    if (err || !own.location_file) return err;
+    const char *url = backup_env_address(arena, or_empty(own.location));
+    if (!backup_adoption_is_source(&present, ops->vars.node, url)) return ERR_OK;
+    if (!*url) {
         *set_up = (backup_set_up_t){};
         if (!present.env.location) return ERR_OK;
         err = policy_sync_delete(arena, client, why);
         return err ? err : share(arena, ops, client, &present, value, why);
     }
-    err = read_secrets(arena, &ops->vars, own.location, &env, why);
+    err = read_secrets(arena, &ops->vars, url, &env, why);
     if (err) return err;
     *set_up = backup_adoption_set_up(arena, &present, ops->vars.node, env, own.of_machine,
                                      clock_wall_ms());
@@ -198,8 +232,7 @@ err_t policy_sync_read(arena_t *arena, const topology_vars_t *vars, backup_confi
         const int64_t in_policy = backup_policy_plan_changed_ms(policy, *n);
         const int64_t number = in_policy > in_set_up ? in_policy : in_set_up;
         if (!number) continue;
-        node_put(arena, typed, n->field,
-                 node_str(arena, arena_printf(arena, "%lld", (long long)number)));
+        node_put(arena, typed, n->field, number_node(arena, number));
         if (number > c->set_up_number) c->set_up_number = number;
     }
     if (time_zone_load(arena, or_empty(spec->timezone), &zone, &(why_t){})) zone = nullptr;
@@ -207,7 +240,7 @@ err_t policy_sync_read(arena_t *arena, const topology_vars_t *vars, backup_confi
     c->typed_options = typed;
     c->has_policy = true;
     if (has_all_numbers(arena, vars, c)) c->is_adopted = false;
-    c->interval_ms = backup_policy_schedule(spec, zone, 0).interval_ms;
+    c->interval_ms = backup_policy_schedule(policy, zone, 0).interval_ms;
     c->keep = spec->keep;
     c->keep_daily = spec->keepdaily;
     c->keep_weekly = spec->keepweekly;

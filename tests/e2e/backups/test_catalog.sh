@@ -133,6 +133,8 @@ echo "{backupInterval: 0s, backupLocation: $WORK/old}" > "$WORK/new/config/confi
 echo RESTIC_PASSWORD=released > "$WORK/new/config/backup.env"
 check_text "one is restored by its name, with both volumes" '^2$' \
     "$(t new restore --backup "$OLD" --node-ip "${IP_OF[new]}" --yes | tee "$WORK/restore.out" | grep -c ': restored on m1')"
+t new backup --scheduled --sync; t new restore --backup "$OLD" --yes > /dev/null; t new backup --scheduled --sync
+check "a second restore there ends no hold" has_problem BackupsHeld t new status
 check "and the repository is continued" t new backup
 check_text "with both backups" "^good good$" "$(t new backup --list | awk '/^m1-/ {print $6}' | xargs)"
 check "whose data are sound" t new backup --verify

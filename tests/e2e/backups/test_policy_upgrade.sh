@@ -39,6 +39,8 @@ check "nothing is adopted yet" prints_no_line cluster ctl get backuppolicies -o 
 before=$(listed)
 restart m2; restart m3
 check "after the last master the cluster has a policy" until_true 90 ctl get backuppolicy cluster
+has_both_numbers() { [ "$(policy '{.spec.keep}')" = 10 ]; }
+check "with the numbers of both files" until_true 90 has_both_numbers
 ctl patch backuppolicy cluster --type merge -p '{"spec": {"timeZone": "Europe/Berlin"}}' > /dev/null
 check_text "a master that had no location makes a backup" 'in the backup repository as m3-' "$(t m3 backup)"
 check "the lower number of one master deletes at most one" test "$before" -ge 3 -a "$(listed)" -ge "$before"

@@ -181,6 +181,10 @@ export CTL_HOST=new
 apply_text '{apiVersion: troupe.io/v1, kind: Backup, metadata: {name: trial}, spec: {node: m4}}' > /dev/null; await 120 has_ended Failed
 check_text "a master that joins a restored cluster sends no backup" 'cluster was restored' "$(policy '{.status.last.message}')"
 check "and says so" has_problem BackupsHeld t m4 status
+apply_text '{apiVersion: troupe.io/v1, kind: BackupPolicy, metadata: {name: cluster}, spec: {hour: 4, suspend: false}}' > /dev/null
+check_text "a manifest changes its fields, but ends no hold" '^4 +cluster .* held' "$(policy '{.spec.hour}') $(ctl get backuppolicy --no-headers)"
+t m4 backup --scheduled --sync; ctl delete backuppolicy cluster > /dev/null; t m4 backup --scheduled --sync
+check_text "nor does its deletion" ' held' "$(ctl get backuppolicy --no-headers)"
 check_text "until one is typed, and the later retention still counts" 'still counts: 30 backups.*verified' "$(t new backup | tr '\n' ' ')"
 
 # ---- the server is rebuilt, with new credentials

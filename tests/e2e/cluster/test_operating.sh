@@ -32,6 +32,8 @@ await 60 whole
 # ---- the leader is removed, and comes back ------------------------------------------------------------------
 check_text "a member that is not there is named, with those that are" 'no such member: m9. Members: master-1, master-2, master-3' "$(member m1 remove m9 2>&1)"
 check_text "… and is not added by a mistyped replace" 'no such member: m9. Members: master-1, master-2, master-3. If m9 left' "$(member m1 replace m9 --yes 2>&1)"
+lease_names_leader() { [ "$(ctl_on m1 get lease store -n kube-system -o jsonpath='{.spec.holderIdentity}')" = "${NODE[$(leader)]}" ]; }
+await 30 lease_names_leader # the controller looks every two seconds, and would miss a shorter lead
 old=$(leader) through=$(another "$old")
 check_text "the leader is removed, and the next one named" "${NODE[$old]} was removed. master-[123] leads now" "$(member "$through" remove "${NODE[$old]}" --yes 2>&1 | tee "$WORK/removed")"
 check_text "… after a word on what may still fail" '2 members vote then: none may fail' "$(cat "$WORK/removed")"
@@ -41,7 +43,6 @@ start "$old" > "$WORK/$old/start.log" 2>&1
 three_vote() { [ "$(member "$through" list | grep -cw voter)" = 3 ]; }
 until_true 30 three_vote > /dev/null && ok "… and votes again" || not_ok "… and votes again"
 
-lease_names_leader() { [ "$(ctl_on m1 get lease store -n kube-system -o jsonpath='{.spec.holderIdentity}')" = "${NODE[$(leader)]}" ]; }
 until_true 10 lease_names_leader > /dev/null && ok "Lease store names the leader" || not_ok "Lease store names the leader"
 
 # ---- a stopped master --------------------------------------------------------------------------------

@@ -4,26 +4,27 @@
 #include "runtime/api/kinds/kind.h"
 #include "runtime/format/time_zone.h"
 
-constexpr int32_t BACKUP_POLICY_KEEP_MAX = 10000;
-
 // ---- preparation --------------------------------------------------------------------------------
 static void backuppolicy_prepare_create(arena_t *arena, ProtobufCMessage *obj) {
     plain_prepare_create(arena, obj);
     ((Operations__BackupPolicy *)obj)->status = nullptr;
 }
 
-// `kubectl replace` would drop these, and so end the protection of a restored cluster.
+// `kubectl replace` would drop these, and a manifest may have older ones.
 static void backuppolicy_prepare_update(arena_t *arena, ProtobufCMessage *obj,
                                         const ProtobufCMessage *old) {
     static const char *const kept[] = {BACKUP_POLICY_REPOSITORY, BACKUP_POLICY_PLACE,
-                                       BACKUP_POLICY_SET_UP, BACKUP_POLICY_RESTORED};
-    const Operations__BackupPolicySpec *spec = ((const Operations__BackupPolicy *)obj)->spec;
+                                       BACKUP_POLICY_SET_UP};
+    static const char *const growing[] = {BACKUP_POLICY_RESTORED, BACKUP_POLICY_RESUMED};
     keep_status(arena, obj, old);
     for (size_t i = 0; i < LENGTH_OF(kept); i++)
         if (object_annotation(old, kept[i]) && !object_annotation(obj, kept[i]))
             object_set_annotation(arena, obj, kept[i], object_annotation(old, kept[i]));
-    if (!spec->suspend && object_annotation(obj, BACKUP_POLICY_RESTORED))
-        object_set_annotation(arena, obj, BACKUP_POLICY_RESTORED, "false");
+    for (size_t i = 0; i < LENGTH_OF(growing); i++)
+        if (object_annotation(old, growing[i]) &&
+            backup_policy_number((const void *)obj, growing[i]) <
+                backup_policy_number((const void *)old, growing[i]))
+            object_set_annotation(arena, obj, growing[i], object_annotation(old, growing[i]));
 }
 
 // ---- validation ---------------------------------------------------------------------------------
@@ -77,6 +78,7 @@ CELL(policy_repository, Operations__BackupPolicy) {
 }
 CELL(policy_times, Operations__BackupPolicy) {
     if (!o->spec) return nullptr;
+    if (backup_policy_is_held(o)) return "held since a restore";
     if (o->spec->suspend) return "suspended";
     if (!o->spec->has_hour) return or_empty(o->spec->interval);
     return arena_printf(a, "%s from %d:00 %s", or_empty(o->spec->interval), o->spec->hour,

@@ -23,10 +23,10 @@ static void set_up(void) {
                    "metadata.annotations[" BACKUP_POLICY_REPOSITORY "]=/nas; spec.interval=24h; "
                    "spec.hour=3; spec.keep=5");
     view = (backup_policy_view_t){.arena = &arena,
-                           .policy = policy,
-                           .backups.at = backups,
-                           .now_wall_ms = THREE,
-                           .known_ms = DAY};
+                                  .policy = policy,
+                                  .backups.at = backups,
+                                  .now_wall_ms = THREE,
+                                  .known_ms = DAY};
 }
 
 static void tear_down(void) { arena_done(&arena); }
@@ -138,8 +138,21 @@ Test(backup_policy_plan, a_suspended_policy_makes_none_and_is_a_problem)
     policy->spec->suspend = true;
     cr_expect_eq(wait_min(), -1);
     cr_expect_str_eq(problem_ids(), "BackupsSuspended");
-    object_set_annotation(&arena, &policy->base, BACKUP_POLICY_RESTORED, "true");
+}
+
+Test(backup_policy_plan, a_hold_ends_only_by_its_own_number)
+{
+    object_set_annotation(&arena, &policy->base, BACKUP_POLICY_RESTORED, "7");
+    object_set_annotation(&arena, &policy->base, BACKUP_POLICY_RESUMED, "5");
+    cr_expect_eq(wait_min(), -1);
     cr_expect_str_eq(problem_ids(), "BackupsHeld");
+    ProtobufCMessage *older =
+        build(&arena, backuppolicy_kind.type,
+              "metadata.annotations[" BACKUP_POLICY_RESTORED "]=5; spec.suspend=false");
+    backuppolicy_kind.prepare_update(&arena, older, &policy->base);
+    cr_expect(backup_policy_is_held((const void *)older));
+    object_set_annotation(&arena, &policy->base, BACKUP_POLICY_RESUMED, "7");
+    cr_expect_eq(wait_min(), 0);
 }
 
 Test(backup_policy_plan, a_backup_from_a_clock_that_was_ahead_puts_nothing_off)

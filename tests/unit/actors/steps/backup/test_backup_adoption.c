@@ -4,7 +4,7 @@
 
 static arena_t arena;
 static backup_set_up_t set_up;
-static const char *applied;
+static const char *applied, *node = "m1";
 
 static void tear_down(void) { arena_done(&arena); }
 TestSuite(backup_adoption, .fini = tear_down);
@@ -15,7 +15,7 @@ static bool adopt(const char *location, const char *json) {
     node_t *options;
     cr_assert_eq(node_parse_json(&arena, json, strlen(json), SIZE_MAX, &options, nullptr), ERR_OK);
     set_up =
-        backup_adoption_set_up(&arena, &set_up, "m1",
+        backup_adoption_set_up(&arena, &set_up, node,
                                (backup_env_t){.location = location, .password = "p"}, options, 1);
     return set_up.number != number;
 }
@@ -59,7 +59,8 @@ Test(backup_adoption, a_file_that_loses_its_lines_lowers_no_retention)
 Test(backup_adoption, only_an_empty_list_of_recipients_allows_plain_files)
 {
     (void)adopt("/nas", "{\"recipients\":[\"age1x\"]}");
-    (void)adopt("/nas", "{}");
+    cr_expect_not(adopt("/nas", "{}"));
+    cr_expect_not_null(node_get(set_up.options, "recipients"));
     cr_expect_null(node_get(set_up.typed, "backup-recipients"));
     cr_expect(adopt("/nas", "{\"recipients\":[]}"));
     cr_expect_not_null(node_get(set_up.typed, "backup-recipients"));
@@ -74,8 +75,24 @@ Test(backup_adoption, an_older_keyring_and_another_masters_file_change_nothing)
     (void)next_patch();
     set_up = older;
     cr_expect_str_eq(next_patch(), "");
-    cr_expect(backup_adoption_is_source(&set_up, "m1") &&
-              !backup_adoption_is_source(&set_up, "m2"));
-    set_up.adopted_from = nullptr;
-    cr_expect_not(backup_adoption_is_source(&set_up, "m1"), "a person has typed that one");
+    cr_expect(backup_adoption_is_source(&set_up, "m1", "/other"));
+    cr_expect_not(backup_adoption_is_source(&set_up, "m2", "/other"));
+    set_up.adopted = nullptr;
+    cr_expect_not(backup_adoption_is_source(&set_up, "m1", "/nas"), "a person has typed that one");
+}
+
+Test(backup_adoption, of_several_files_the_values_count_that_lose_nothing)
+{
+    static const char first[] = "{\"keep\":\"2\",\"interval\":\"0s\",\"keepDeleted\":\"false\"}";
+    (void)adopt("/nas", first);
+    (void)next_patch();
+    node = "m2";
+    cr_expect(backup_adoption_is_source(&set_up, node, "/nas"));
+    cr_expect(adopt("/nas", "{\"keep\":\"20\",\"keepMonthly\":\"12\",\"recipients\":[\"age1x\"]}"));
+    cr_expect_str_eq(next_patch(),
+                     "{\"interval\":\"12h\",\"keep\":22,\"keepMonthly\":12,\"keepDeleted\":true}");
+    cr_expect(node_get(set_up.options, "recipients") && !set_up.typed->first);
+    node = "m1";
+    cr_expect_not(adopt("/nas", first));
+    cr_expect_not(backup_adoption_is_source(&set_up, node, ""), "m2 still names the repository");
 }
