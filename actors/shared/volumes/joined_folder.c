@@ -43,7 +43,11 @@ const char *joined_folder_node(arena_t *arena, const char *folder) {
     return arena_strndup(arena, folder, strcspn(folder, ":"));
 }
 
-const char *joined_folder_path(const char *folder) { return folder + strcspn(folder, ":") + 1; }
+const char *joined_folder_path(const char *folder) {
+    const char *colon = strchr(folder, ':');
+    assert(colon);
+    return colon + 1;
+}
 
 const char *joined_folder_volume_name(arena_t *arena, const char *folder) {
     return arena_printf(arena, "folder-%.24s", csi_hash(arena, folder));

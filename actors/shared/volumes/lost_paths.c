@@ -1,6 +1,9 @@
 #include "actors/shared/volumes/lost_paths.h"
 #include "actors/shared/volumes/host_data.h"
 #include "runtime/base/fs.h"
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/stat.h>
 
 err_t lost_paths_mark(const char *data_dir, why_t *why) {
     CLEANUP(free_charp) char *pods = str_printf("%s/pods", data_dir);
@@ -8,11 +11,34 @@ err_t lost_paths_mark(const char *data_dir, why_t *why) {
     return fs_is_missing(pods) ? fs_replace(mark, "", 0, 0600, why) : ERR_OK;
 }
 
+static bool is_unfilled_disk(const char *path) {
+    struct statx st;
+    if (statx(AT_FDCWD, path, 0, 0, &st) || !(st.stx_attributes & STATX_ATTR_MOUNT_ROOT))
+        return false;
+    DIR *dir = opendir(path);
+    if (!dir) return false;
+    bool has_data = false, is_filling = false;
+    for (const struct dirent *e; (e = readdir(dir));) {
+        is_filling |= has_prefix(e->d_name, LOST_PATHS_FETCHED);
+        has_data |=
+            !streq(e->d_name, ".") && !streq(e->d_name, "..") && !streq(e->d_name, "lost+found");
+    }
+    closedir(dir);
+    return is_filling || !has_data;
+}
+
 err_t lost_paths_check(const char *data_dir, const char *path, const char *type, why_t *why) {
     CLEANUP(free_charp) char *mark = str_printf("%s/" LOST_PATHS_MARK, data_dir);
     const bool is_made = is_empty(type) || has_suffix(type, "OrCreate");
-    if (!is_made || !host_data_may_be_at(path, type) || fs_is_missing(mark) || !fs_is_missing(path))
-        return ERR_OK;
+    if (!host_data_may_be_at(path, type) || fs_is_missing(mark)) return ERR_OK;
+    if (is_unfilled_disk(path))
+        return why_set(why, ERR_NOT_FOUND,
+                       "the disk at %s has no data yet, and the machine that this one replaces may "
+                       "have had some. "
+                       "If it has joined the backups, `troupe restore --volumes` fetches them. "
+                       "Else put them back, or create any file there. To end such waits, delete %s",
+                       path, mark);
+    if (!is_made || !fs_is_missing(path)) return ERR_OK;
     return why_set(
         why, ERR_NOT_FOUND,
         "hostPath %s is missing, and the machine that this one replaces may have had "

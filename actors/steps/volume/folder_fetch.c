@@ -8,6 +8,7 @@
 // first takes REPLACED to the trash, so no data are lost.
 #include "actors/kubelet/pod/plan/pod_config.h"
 #include "actors/kubelet/volumes/volume_use.h"
+#include "actors/shared/volumes/lost_paths.h"
 #include "actors/steps/volume/outside_folder.h"
 #include "actors/steps/volume/volume_changed.h"
 #include "actors/steps/volume/volume_history.h"
@@ -177,7 +178,10 @@ static err_t check_unused(const folder_fetch_t *f, why_t *why) {
     if (user)
         return why_set(why, ERR_CONFLICT,
                        "process %d has it mounted, and would not see the copy. Stop its pod", user);
-    if (!f->name && f->volume->n_pods)
+    // On a new machine pods wait for an empty disk, while their status is still that of the lost
+    // one.
+    const char *mark = arena_printf(f->arena, "%s/" LOST_PATHS_MARK, f->step->node.data);
+    if (!f->name && f->volume->n_pods && fs_is_missing(mark))
         return why_set(why, ERR_CONFLICT, "a pod uses it, although it has no data. Stop that pod");
     if (f->folder.fd < 0) return ERR_OK;
     const err_t err =
@@ -205,6 +209,7 @@ static err_t move_entries(const folder_fetch_t *f, int from, int to, why_t *why)
 // A share may refuse to change the owner or the mode of its top.
 static err_t exchange_entries(const folder_fetch_t *f, int fetched, why_t *why) {
     struct stat top;
+    assert(fetched >= 0);
     (void)unlinkat(fetched, "lost+found", AT_REMOVEDIR);
     const bool had_lost = !unlinkat(f->home, "lost+found", AT_REMOVEDIR);
     CLEANUP(close_fdp)
@@ -260,7 +265,7 @@ static err_t put_in_place(const folder_fetch_t *f, int fetched, restic_snapshots
 // ---- the step -----------------------------------------------------------------------------------
 static err_t open_home(folder_fetch_t *f, why_t *why) {
     const char *path = f->folder.path, *hash = csi_hash(f->arena, f->volume->name);
-    f->fetched = arena_printf(f->arena, ".troupe-fetched-%.8s", hash);
+    f->fetched = arena_printf(f->arena, LOST_PATHS_FETCHED "%.8s", hash);
     f->replaced = arena_printf(f->arena, ".troupe-replaced-%.8s", hash);
     f->home = f->folder.fd;
     if (!f->name) return ERR_OK;

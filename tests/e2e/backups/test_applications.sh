@@ -55,8 +55,9 @@ check "all answer with their data" until_true 120 all_answer
 
 await 120 eval 'ctl get node m2 -o yaml | grep "imported-images:.*busybox"'
 lose m1; CTL_HOST=m2; machine b m1
+mkdir -p "$WORK/srv-m1/wiki"; on b mount -t tmpfs disk "$WORK/srv-m1/wiki" # a new disk
 await 60 line_for m1
-check_text "so does that of the master" 'srv-m1/wiki: restored on m1' "$(until_true 60 join_with b "$(line_for m1)" > /dev/null; cat "$WORK/last")"
+check_text "so does that of the master, onto an empty disk" 'srv-m1/wiki: restored on m1' "$(until_true 60 join_with b "$(line_for m1)" > /dev/null; cat "$WORK/last")"
 check "all answer with their data" until_true 120 all_answer
 check "the next backup succeeds" t m2 backup
 check_text "and is good" ' good' "$(t m2 backup --list | sed -n 2p)"
@@ -72,7 +73,8 @@ check_text "the images are back before the cluster starts" 'imported images that
 for name in m1 m2 m3 w1; do
     [ $name = "$ORIGIN" ] || check "$name is back by its line" join_with "n$name" "$(replace_line $name < "$WORK/restore.out")"
 done
-check "the restore ends" wait "${JOBS[-1]}"
+code=0; wait "${JOBS[-1]}" || code=$? # `check` has a subshell, which cannot wait for it
+check "the restore ends" test $code = 0
 check "all answer with their data" until_true 120 all_answer
 check_text "nothing is left to fetch" 'no imported image that this master lacks' "$(t "$CTL_HOST" restore --images)"
 check "the restored cluster goes on with the same copies" t "$CTL_HOST" backup

@@ -61,8 +61,8 @@ Test(operation_rights, only_a_user_with_all_rights_adds_a_folder_and_no_update_c
     const Api__Resource volume = rig_resource(rig, "v1", "PersistentVolume", "",
                                               joined_folder_volume_name(&rig->arena, "w1:/srv"));
     const char *json = joined_folder_manifest(&rig->arena, "w1:/srv");
-    char *other = arena_strdup(&rig->arena, json);
-    memcpy(strstr(other, "w1:/srv"), "w1:/etc", strlen("w1:/etc"));
+    const char *other =
+        arena_printf(&rig->arena, "%.*sw1:/etc\"}}}", (int)(strstr(json, "w1:/srv") - json), json);
     cr_expect(strstr(apply_text(rig, "operator", volume, json), "only a user with the role"));
     cr_expect(
         strstr(apply_text(rig, "chief", volume, other), "is made by `troupe volume add-folder`"));
