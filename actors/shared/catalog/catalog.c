@@ -109,6 +109,15 @@ bool catalog_is_needed(const Catalog__Repository *r) {
     return r->n_entries || streq(r->name, CATALOG_CLUSTER);
 }
 
+const char *catalog_find_sound_copy(const Catalog__Repository *r) {
+    const Catalog__Copy *last = r->n_copies ? r->copies[r->n_copies - 1] : NULL;
+    if (!last || last->state != CATALOG__COPY__STATE__PRESENT || *r->damage || *r->data_damage)
+        return NULL;
+    CATALOG_EACH(entry, r, entries)
+        if (streq(entry->copy, last->id)) return last->id;
+    return NULL;
+}
+
 static bool is_sound(arena_t *arena, const Catalog__Catalog *c, const Catalog__Repository *r) {
     if (!*r->id || !catalog_is_needed(r)) return true;
     if (r->is_missing) return !catalog_is_in_use(arena, c, r);

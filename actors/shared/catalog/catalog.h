@@ -67,6 +67,9 @@ bool catalog_is_in_use(arena_t *arena, const Catalog__Catalog *c, const Catalog_
 // repositories are no longer examined.
 bool catalog_is_needed(const Catalog__Repository *r);
 
+// Returns the id of the last copy if a backup has it and the repository has no damage, else NULL. A
+// snapshot that restic has repaired keeps its tags and lacks files, but has another id.
+const char *catalog_find_sound_copy(const Catalog__Repository *r);
 // Returns false while anything is lost, unreadable or damaged. Nothing expires or is deleted then:
 // an old backup may be the only sound one, and restic deletes the data of each copy that it does
 // not see.

@@ -238,10 +238,9 @@ static err_t check_forgotten(const restic_t *r, const char *const *ids, const ch
     return err;
 }
 
-// These are the words of a REST server, of S3, and of SFTP or a folder.
+// These are the words of a REST server and of S3. A folder with wrong rights is a fault.
 static bool is_refusal(const char *warnings) {
-    return strstr(warnings, "403 Forbidden") || strstr(warnings, "Access Denied") ||
-           strstr(warnings, "permission denied");
+    return strstr(warnings, "403 Forbidden") || strstr(warnings, "Access Denied");
 }
 
 err_t restic_snapshots_forget(const restic_t *r, const char *const *ids, why_t *why) {

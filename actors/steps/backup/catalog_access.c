@@ -14,6 +14,8 @@ void catalog_access_for_copy(const node_step_t *step, const location_t *l) {
     CATALOG_EACH(volume, step->request, volumes) {
         const char *name = catalog_name_of(l->arena, volume->folder);
         const Catalog__Repository *r = catalog_repository(last, name);
+        const char *sound = r ? catalog_find_sound_copy(r) : nullptr;
+        if (sound) REPEATED_ADD(l->arena, access, sound_copies, sound);
         if (r && *r->id && !r->is_elsewhere &&
             !catalog_is_accepted(backup->accepted_losses, backup->n_accepted_losses, name) &&
             (location_is_shared(l) || fs_is_missing(arena_printf(l->arena, "%s/%s", l->url, name))))

@@ -254,15 +254,14 @@ static err_t delete_expired(const catalog_job_t *job, const Catalog__Repository 
 // One repository that fails does not stop the others.
 static err_t delete_all_expired(const catalog_job_t *job, why_t *why) {
     err_t first = ERR_OK;
+    size_t refusals = 0;
     if (!catalog_may_delete(job->arena, job->catalog.at)) return ERR_OK;
     CATALOG_EACH(r, job->catalog.at, repositories) {
         why_t cause;
         const err_t err = delete_expired(job, r, &cause);
-        if (err == ERR_FORBIDDEN) { // the owner of an append-only server prunes it
-            node_step_warn("%s", cause.text);
-            break;
-        }
-        if (err && !first) first = why_set(why, err, "%s", cause.text);
+        const bool is_refused = err == ERR_FORBIDDEN; // as by an append-only server
+        if (is_refused && !refusals++) node_step_warn("%s", cause.text);
+        if (err && !is_refused && !first) first = why_set(why, err, "%s", cause.text);
         if (err == ERR_TIMEOUT) break;
     }
     return first;

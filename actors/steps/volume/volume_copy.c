@@ -272,6 +272,7 @@ static int64_t find_equal_copies(const volume_copier_t *c) {
         if (!last || !state || v->others.unread || !streq(or_empty(last->state), state) ||
             !streq(last->label, v->owner) || (moment_wall_ms && moment_wall_ms != last->wall_ms))
             return 0;
+        if (!REPEATED_HAS(c->step->request->access, sound_copies, last->id)) return 0;
         moment_wall_ms = last->wall_ms;
     }
     return moment_wall_ms;

@@ -99,7 +99,7 @@ err_t volume_stage_mount_sized(arena_t *arena, const char *folder, int64_t bytes
 typedef struct {
     int64_t since_wall_ms; // for mark_file and find_change
     bool has_folders;      // they are visited, too
-    bool has_others;       // so are links, pipes and the like
+    bool has_others;       // so is all else, and each folder again after its entries
     void *arg;
     int64_t reported_ms;
     size_t files;
@@ -123,9 +123,7 @@ static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), s
     for (const FTSENT *e; !err && (e = fts_read(walk));) {
         state.files += e->fts_info == FTS_F;
         report_progress(&state);
-        const bool is_visited = e->fts_info == FTS_F ||
-                                (state.has_folders && e->fts_info == FTS_D) ||
-                                (state.has_others && e->fts_info != FTS_DP);
+        const bool is_visited = state.has_others || e->fts_info == FTS_F || (state.has_folders && e->fts_info == FTS_D);
         const int code = is_visited ? visit(e, &state) : 0;
         if (code) err = why_errno(why, code, "%s", e->fts_path);
     }

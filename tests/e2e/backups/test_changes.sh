@@ -57,6 +57,11 @@ check_text "the last state is unchanged" 'default/ext4: copied earlier' "$(back_
 check "a backup that shares a copy is restored" t m1 restore --only default/ext4 --as again --backup "$(last_name)" --yes
 check "with the same files" diff <(changes describe "$(folder_of ext4)") <(changes describe "$(folder_of again)")
 
+in_repository() { local folder; folder=$(folder_of ext4); troupe m1 backup --data "$WORK/m1/data" --restic "volumes/${folder##*/}" -- "$@"; }
+check "restic takes files out of the copies, as its repair does" in_repository rewrite --forget --exclude 'file*'
+check_text "such a copy is not shared" 'default/ext4: copied, frozen' "$(back_up)"
+check "so the last one has all files" is_in_last_copy ext4
+
 # It has never been copied, so it would go first. restic is spared its zeros.
 used_claim holes; holes=$(folder_of holes); truncate -s 8T "$holes/disk"; touch "$WORK/refuse-${holes##*/}"
 on m1 touch "$(folder_of ext4)/more"
