@@ -1,5 +1,6 @@
 #include "cli/troupe/operations/set_up_verb.h"
 #include "actors/machine/backup/backup_config.h"
+#include "actors/machine/backup/backup_gaps_query.h"
 #include "actors/shared/restic/restic_ssh.h"
 #include "actors/steps/backup/location_files.h"
 #include "actors/steps/backup/policy_sync.h"
@@ -171,12 +172,19 @@ static err_t try_location(const shared_value_t *v, const set_up_input_t *in, bac
     return set_up_trial_on_nodes(&trial, why);
 }
 
+static void print_gaps(const shared_value_t *v) {
+    text_t gaps = {.arena = v->arena};
+    backup_gaps_query_print(v->arena, &v->ops->vars, &gaps);
+    for (const char *line; !is_empty(line = strsep(&gaps.at, "\n"));) printf("# %s\n", line);
+}
+
 // Each other line is a comment, so the whole output can be saved as backup.env.
 static void print_result(const shared_value_t *v, const set_up_input_t *in,
                          const backup_set_up_t *next, const char *late, const char *env) {
     const char *override = location_find_override(v->arena, &v->ops->vars);
     const char *former = in->present.env.location;
     puts("# The cluster has the backup repository now. Make the first backup: sudo troupe backup");
+    print_gaps(v);
     if (has_prefix(next->env.location, "s3:"))
         puts("# If the bucket keeps old versions, let them expire: otherwise no room is ever "
              "freed.");

@@ -16,7 +16,7 @@ in_pod() { ctl exec deployment/site -- "$@"; }
 await 60 in_pod touch /d/cat.jpg
 has_images() { ctl get node w1 -o 'jsonpath={.metadata.annotations}' | grep 'imported-images.*library/busybox'; }
 check "a node lists its imported images" until_true 30 has_images
-t m1 backup --set-up "$WORK/nas" > /dev/null
+check_text "the set-up names what no backup has" "^# .*No backup has $PHOTOS.*add-folder" "$(t m1 backup --set-up "$WORK/nas")"
 check_text "the backup names what it lacks" "but WITHOUT $PHOTOS on w1 of default, the imported image busybox" "$(t m1 backup)"
 check_text "so does the list" "incomplete +default: $PHOTOS on w1; default: the imported image busybox" "$(t m1 backup --list)"
 ctl scale deployment site --replicas=0 > /dev/null; await 60 prints_nothing ctl get pods -o name

@@ -129,6 +129,6 @@ t nm1 restore --backup "$FIRST" --node-ip "${IP_OF[nm1]}" --yes > "$WORK/restore
 await 120 grep 'Waiting for node' "$WORK/restore.out"
 check "a line that names no backup lets the restore choose" join_with nw1 "$(line_for w1)"
 for name in m2 m3; do check "$name is back by its line" join_with "n$name" "$(replace_line $name < "$WORK/restore.out")"; done
-check "the restore ends" wait "${JOBS[-1]}"
+wait "${JOBS[-1]}"; check "the restore ends" test $? = 0
 check "three masters vote" until_true 60 has_voters 3
 for name in m1 m2 m3 w1; do check "the volume of $name is that of the chosen backup" until_true 60 has_word "on-$name" $name; done
