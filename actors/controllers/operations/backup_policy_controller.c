@@ -1,5 +1,5 @@
-// backup_policy_controller - the controller of the BackupPolicy: it stores what backup_policy_plan.h decides, and creates
-// the scheduled Backups.
+// backup_policy_controller - the controller of the BackupPolicy: it stores what
+// backup_policy_plan.h decides, and creates the scheduled Backups.
 #include "actors/controllers/rows.h"
 #include "actors/shared/operations/backup_policy_plan.h"
 #include "runtime/client/records.h"

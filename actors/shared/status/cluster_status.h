@@ -5,12 +5,12 @@
 //     troupectl ui ──────────────────┘                      volume problems ─┘
 #pragma once
 #include "actors/shared/problems/problem.h"
+#include "actors/shared/status/backup_policy_status.h"
 #include "actors/shared/status/backup_summary.h"
 #include "actors/shared/status/copies_status.h"
 #include "actors/shared/status/covered_volumes.h"
 #include "actors/shared/status/member_links.h"
 #include "actors/shared/status/operations_status.h"
-#include "actors/shared/status/backup_policy_status.h"
 #include "k8s/core_v1.pb-c.h"
 #include "troupe/actor.pb-c.h"
 #include "troupe/machines.pb-c.h"

@@ -97,7 +97,9 @@ void status_page_print(const cluster_status_t *s, const problems_t *problems, te
     add_line(arena, "timing:", s->timeouts, out);
     for (size_t i = 0; i < s->allowances_len; i++) add_line(arena, "", s->allowances[i], out);
     add_line(arena, "backup:",
-             s->policy ? backup_policy_status_describe(arena, s->policy, s->now_wall_ms) : s->backup, out);
+             s->policy ? backup_policy_status_describe(arena, s->policy, s->now_wall_ms)
+                       : s->backup,
+             out);
     if (s->policy && s->backup)
         add_line(arena, "", arena_printf(arena, "this master's file: %s", s->backup), out);
     add_line(arena, "", backup_summary_describe(arena, &s->repository, s->now_wall_ms), out);

@@ -123,7 +123,8 @@ static err_t walk_files(int (*visit)(const FTSENT *file, stage_walk_t *state), s
     for (const FTSENT *e; !err && (e = fts_read(walk));) {
         state.files += e->fts_info == FTS_F;
         report_progress(&state);
-        const bool is_visited = state.has_others || e->fts_info == FTS_F || (state.has_folders && e->fts_info == FTS_D);
+        const bool is_visited =
+            state.has_others || e->fts_info == FTS_F || (state.has_folders && e->fts_info == FTS_D);
         const int code = is_visited ? visit(e, &state) : 0;
         if (code) err = why_errno(why, code, "%s", e->fts_path);
     }
