@@ -87,28 +87,31 @@ static grouped_volume_t *group_of(grouped_volume_t *v) {
     return v;
 }
 
-// Returns the group of both. An earlier pod may have had claims that are on two nodes now.
-static grouped_volume_t *join(grouped_volume_t *first, grouped_volume_t *other) {
+// An earlier pod may have had claims that are on two nodes now.
+static void join(grouped_volume_t *first, grouped_volume_t *other) {
     first = group_of(first);
     other = group_of(other);
     if (first && other && first != other && first->node == other->node) other->joined = first;
-    return first ? first : other;
 }
 
+// Each pair is joined, since a driver's claim among them may be copied on another node.
 static void join_claims(grouping_t *g, const Core__Pod *pod) {
     arena_t *arena = g->view->arena;
-    grouped_volume_t *first = NULL;
+    grouped_volume_t **all =
+        ARENA_ARRAY(arena, grouped_volume_t *, pod->spec->n_volumes + g->folders_len + 1);
+    size_t len = 0;
     for (size_t i = 0; i < pod->spec->n_volumes; i++) {
         const char *claim = pod_claim_name(arena, pod, pod->spec->volumes[i]);
         if (claim)
-            first = join(first,
-                         map_get(&g->by_claim,
-                                 arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim)));
+            all[len++] = map_get(&g->by_claim,
+                                 arena_printf(arena, "%s/%s", pod->metadata->namespace_, claim));
     }
     for (size_t i = 0; i < g->folders_len; i++)
         if (volume_writers_has(arena, &g->view->cluster, joined_folder_of(g->folders[i]->volume),
                                pod))
-            first = join(first, g->folders[i]);
+            all[len++] = g->folders[i];
+    for (size_t i = 0; i < len; i++)
+        for (size_t k = i + 1; k < len; k++) join(all[i], all[k]);
 }
 
 // A short pod may run between two copies, so CronJobs count, and pods that have ended since the
@@ -135,7 +138,7 @@ static void join_by_status(grouping_t *g, const Operations__OperationStatus *sta
         grouped_volume_t *v = map_get(&g->by_name, or_empty(status->volumes[i]->name));
         if (!v) continue;
         v->tried_in = status->volumes[i]->group;
-        (void)join(imap_put(&by_number, (uint64_t)v->tried_in, v), v);
+        join(imap_put(&by_number, (uint64_t)v->tried_in, v), v);
     }
 }
 

@@ -1,4 +1,5 @@
 #include "actors/shared/volumes/host_data.h"
+#include "actors/shared/previous/previous.h"
 #include "runtime/api/helpers/pod.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/api/kinds.h"
@@ -37,10 +38,12 @@ const char *host_data_mounted_path(arena_t *arena, const char *top,
     return arena_printf(arena, "%s%s%s", top, has_suffix(top, "/") ? "" : "/", mount->subpath);
 }
 
-// No worker can give itself this label.
+// No worker can give itself this label. A master that has gone back keeps its annotation.
 static size_t count_images(const ProtobufCMessage *node) {
     const char *names = or_empty(object_annotation(node, HOST_DATA_IMAGES_KEY));
-    if (!*names || !object_label(node, "node-role.kubernetes.io/control-plane")) return 0;
+    if (!*names || !object_label(node, "node-role.kubernetes.io/control-plane") ||
+        previous_runs_on_master((const Core__Node *)node))
+        return 0;
     size_t count = 1;
     for (; *names; names++) count += *names == ',';
     return count;

@@ -13,6 +13,14 @@ static const char **split_annotation(arena_t *arena, const Core__PersistentVolum
     return all;
 }
 
+// A point outside the volume is the target of a link. One inside it is a mount, which no folder
+// above it has.
+static bool holds(const Core__PersistentVolume *volume, const char *folder, const char *point) {
+    const char *own = joined_folder_of(volume);
+    const bool is_target = own && !host_data_is_within(point, joined_folder_path(own));
+    return is_target ? host_data_is_within(point, folder) : streq(folder, point);
+}
+
 bool left_out_counts(arena_t *arena, const Core__PersistentVolume *volume,
                      const ProtobufCMessage *const *all, size_t len, const char *node,
                      const char *point) {
@@ -21,7 +29,7 @@ bool left_out_counts(arena_t *arena, const Core__PersistentVolume *volume,
     for (size_t i = 0; i < len; i++) {
         const char *folder = joined_folder_of((const Core__PersistentVolume *)all[i]);
         if (folder && (is_empty(node) || joined_folder_is_on(folder, node)) &&
-            streq(joined_folder_path(folder), point))
+            holds(volume, joined_folder_path(folder), point))
             return false;
     }
     return true;
@@ -32,6 +40,6 @@ const char **left_out_read(arena_t *arena, const Core__PersistentVolume *volume)
 }
 
 const char *left_out_describe(arena_t *arena, const char *owner, const char *point) {
-    const bool is_image = streq(owner, HOST_DATA_IMAGES);
-    return arena_printf(arena, "the %s %s", is_image ? "link or mount" : "mount", point);
+    const bool has_links = streq(owner, HOST_DATA_IMAGES) || joined_folder_is_meant(owner);
+    return arena_printf(arena, "the %s %s", has_links ? "link or mount" : "mount", point);
 }

@@ -1,9 +1,9 @@
 #include "actors/shared/volumes/lost_paths.h"
+#include "actors/shared/volumes/folder_content.h"
 #include "actors/shared/volumes/host_data.h"
 #include "runtime/base/fs.h"
 #include <dirent.h>
 #include <fcntl.h>
-#include <sys/stat.h>
 
 err_t lost_paths_mark(const char *data_dir, why_t *why) {
     CLEANUP(free_charp) char *pods = str_printf("%s/pods", data_dir);
@@ -11,20 +11,20 @@ err_t lost_paths_mark(const char *data_dir, why_t *why) {
     return fs_is_missing(pods) ? fs_replace(mark, "", 0, 0600, why) : ERR_OK;
 }
 
-static bool is_unfilled_disk(const char *path) {
-    struct statx st;
-    if (statx(AT_FDCWD, path, 0, 0, &st) || !(st.stx_attributes & STATX_ATTR_MOUNT_ROOT))
-        return false;
+static bool is_being_filled(const char *path) {
     DIR *dir = opendir(path);
-    if (!dir) return false;
-    bool has_data = false, is_filling = false;
-    for (const struct dirent *e; (e = readdir(dir));) {
-        is_filling |= has_prefix(e->d_name, LOST_PATHS_FETCHED);
-        has_data |=
-            !streq(e->d_name, ".") && !streq(e->d_name, "..") && !streq(e->d_name, "lost+found");
-    }
-    closedir(dir);
-    return is_filling || !has_data;
+    bool is_filling = false;
+    for (const struct dirent *e; dir && !is_filling && (e = readdir(dir));)
+        is_filling = has_prefix(e->d_name, LOST_PATHS_FETCHED);
+    if (dir) closedir(dir);
+    return is_filling;
+}
+
+static bool is_unfilled_disk(const char *path) {
+    CLEANUP(close_fdp) int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (fd < 0) return false;
+    const folder_content_t content = folder_content_read(fd);
+    return content.has_mount && (!content.has_data || is_being_filled(path));
 }
 
 err_t lost_paths_check(const char *data_dir, const char *path, const char *type, why_t *why) {
@@ -33,7 +33,7 @@ err_t lost_paths_check(const char *data_dir, const char *path, const char *type,
     if (!host_data_may_be_at(path, type) || fs_is_missing(mark)) return ERR_OK;
     if (is_unfilled_disk(path))
         return why_set(why, ERR_NOT_FOUND,
-                       "the disk at %s has no data yet, and the machine that this one replaces may "
+                       "%s has no data yet, and the machine that this one replaces may "
                        "have had some. "
                        "If it has joined the backups, `troupe restore --volumes` fetches them. "
                        "Else put them back, or create any file there. To end such waits, delete %s",

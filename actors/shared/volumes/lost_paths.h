@@ -10,7 +10,7 @@
 
 // Marks the machine, unless its data folder shows that it has run the node's pods itself.
 err_t lost_paths_mark(const char *data_dir, why_t *why) MUST_USE;
-// Fails on a marked machine if the path is missing, and would be made; or if it is the mount point
-// of a disk that is empty or still being filled. `type` is the hostPath's.
+// Fails on a marked machine if the path is missing, and would be made; or if it is or contains a
+// mount point, and is empty or still being filled. `type` is the hostPath's.
 err_t lost_paths_check(const char *data_dir, const char *path, const char *type,
                        why_t *why) MUST_USE;

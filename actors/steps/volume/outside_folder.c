@@ -5,7 +5,7 @@
 #include "actors/kubelet/volumes/mounts.h"
 #include "actors/kubelet/volumes/user_disk.h"
 #include "actors/kubelet/volumes/volume_folders.h"
-#include "actors/steps/volume/volume_history.h"
+#include "actors/shared/volumes/folder_content.h"
 #include "runtime/api/helpers/volumes.h"
 #include "runtime/base/fs.h"
 #include "runtime/base/str_list.h"
@@ -146,24 +146,10 @@ const char *outside_folder_filling_mark(const node_step_t *step, size_t index) {
                         csi_hash(step->arena, step->request->volumes[index]->name));
 }
 
-// A folder that cannot be read counts as full.
-static bool has_entries(int fd) {
-    DIR *dir = opendir(beneath_path(fd).text);
-    if (!dir) return true;
-    bool has_entry = false;
-    errno = 0;
-    for (const struct dirent *e; !has_entry && (e = readdir(dir));)
-        has_entry =
-            !streq(e->d_name, ".") && !streq(e->d_name, "..") && !streq(e->d_name, "lost+found");
-    has_entry |= errno != 0;
-    closedir(dir);
-    return has_entry;
-}
-
 bool outside_folder_has_data(const node_step_t *step, size_t index,
                              const outside_folder_t *folder) {
     if (folder->fd < 0 || !fs_is_missing(outside_folder_filling_mark(step, index))) return false;
-    return has_entries(folder->fd) || volume_history_exists(beneath_path(folder->fd).text);
+    return folder_content_read(folder->fd).has_data;
 }
 
 err_t outside_folder_find_mounts(arena_t *arena, const char *path, const char ***ret, why_t *why) {
@@ -188,5 +174,17 @@ const char **outside_folder_find_links(arena_t *arena, const outside_folder_t *f
         if (!fstatat(folder->fd, e->d_name, &entry, AT_SYMLINK_NOFOLLOW) && S_ISLNK(entry.st_mode))
             all[len++] = arena_printf(arena, "%s/%s", folder->path, e->d_name);
     if (dir) closedir(dir);
+    return all;
+}
+
+const char **outside_folder_find_linked(const node_step_t *step, size_t index) {
+    const Steps__Volume *volume = step->request->volumes[index];
+    const char **all = ARENA_ARRAY(step->arena, const char *, MOUNTS_MAX + 1);
+    size_t len = 0;
+    for (size_t i = 0; len < MOUNTS_MAX && i < volume->n_mounted; i++) {
+        CLEANUP(free_charp) char *real = realpath(volume->mounted[i], nullptr);
+        if (real && !mounts_is_at_or_below(real, volume->path) && !str_list_has(all, len, real))
+            all[len++] = arena_strdup(step->arena, real);
+    }
     return all;
 }

@@ -20,11 +20,12 @@ typedef struct {
 const char *outside_folder_files(arena_t *arena, int fd);
 // Returns the file that exists while a restore exchanges the entries of that folder.
 const char *outside_folder_filling_mark(const node_step_t *step, size_t index);
-// Returns false if the folder is missing or half restored. So it does for an empty one from which
-// no copy was made, such as a new disk.
+// Returns false if the folder is missing or half restored. folder_content.h has the other cases.
 bool outside_folder_has_data(const node_step_t *step, size_t index, const outside_folder_t *folder);
 // Returns the mount points below a path, each once, and nullptr behind them. They are at most 20.
 [[nodiscard]] err_t outside_folder_find_mounts(arena_t *arena, const char *path, const char ***ret,
                                                why_t *why);
 // Returns the paths of the links at the top of a folder, in the same form.
 const char **outside_folder_find_links(arena_t *arena, const outside_folder_t *folder);
+// Returns the places outside a joined folder to which links lead the mounts of its pods, likewise.
+const char **outside_folder_find_linked(const node_step_t *step, size_t index);

@@ -91,6 +91,7 @@ static err_t open_outside(volume_copier_t *c, size_t index, why_t *why) {
     // The kubelet follows a link to an archive, and the copy has only the link.
     if (place == STEPS__VOLUME__PLACE__IMAGES)
         report_left_out(c, index, outside_folder_find_links(c->arena, &folder));
+    report_left_out(c, index, outside_folder_find_linked(c->step, index));
     if (place == STEPS__VOLUME__PLACE__MOUNT && fs_is_missing(folder.path))
         return ERR_OK; // only the runtime's mount namespace has that path
     return report_mounts(c, index, folder.path, why);

@@ -1,5 +1,6 @@
 #include "actors/steps/volume/volume_history.h"
 #include "actors/kubelet/volumes/volume_use.h"
+#include "actors/shared/volumes/folder_content.h"
 #include "actors/shared/volumes/local_volume.h"
 #include "actors/steps/volume/copy_history.h"
 #include "actors/steps/volume/volume_changed.h"
@@ -12,7 +13,6 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#define ATTRIBUTE "trusted.troupe.copies"
 enum { ATTRIBUTE_MAX_BYTES = 64, MARK_MAX_BYTES = 1 << 20, ID_MIN_LEN = 8 };
 
 static const char *root_of(arena_t *arena, const char *folder) {
@@ -35,15 +35,20 @@ static err_t write_mark(const char *mark, const char *text, why_t *why) {
 static int store(arena_t *arena, const char *files, copy_history_t history) {
     const char *text = copy_history_print(arena, history);
     CLEANUP(close_fdp) int fd = open(files, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    return fd < 0 || fsetxattr(fd, ATTRIBUTE, text, strlen(text), 0) || fsync(fd) ? errno : 0;
+    return fd < 0 || fsetxattr(fd, FOLDER_HISTORY_ATTRIBUTE, text, strlen(text), 0) || fsync(fd)
+               ? errno
+               : 0;
 }
 
-// A folder that a person has put there continues the history of its place. A tool may also have
-// copied the folder without its attributes.
-static copy_history_t load(arena_t *arena, const char *folder, const char *files,
+// A built-in folder that a person has put there continues the history of its place. A tool may also
+// have copied it without its attributes. A joined one may be what a pod has made after a loss.
+static copy_history_t load(const node_step_t *step, size_t index, const char *files,
                            restic_snapshots_t all) {
+    arena_t *arena = step->arena;
+    const char *folder = volume_step_folder(step, index);
     char text[ATTRIBUTE_MAX_BYTES] = "";
-    const bool has_own = getxattr(files, ATTRIBUTE, text, sizeof text - 1) > 0;
+    const bool has_own = getxattr(files, FOLDER_HISTORY_ATTRIBUTE, text, sizeof text - 1) > 0;
+    if (step->request->volumes[index]->place) return copy_history_parse(text);
     const bool is_chosen = !fs_is_missing(MARK_OF(arena, VOLUME_CHOSEN, folder));
     if (has_own && !is_chosen) return copy_history_parse(text);
     // The volume has come to this node since its last copy.
@@ -96,9 +101,9 @@ void volume_history_begin(arena_t *arena, const char *files, restic_snapshots_t 
     (void)store(arena, files, copy_history_with((copy_history_t){0}, copy_history_last(all)));
 }
 
-bool volume_history_exists(const char *files) { return getxattr(files, ATTRIBUTE, nullptr, 0) > 0; }
-
-void volume_history_forget(const char *files) { (void)removexattr(files, ATTRIBUTE); }
+void volume_history_forget(const char *files) {
+    (void)removexattr(files, FOLDER_HISTORY_ATTRIBUTE);
+}
 
 err_t volume_history_mark_fetched(const node_step_t *step, const char *fetched,
                                   restic_snapshots_t all, why_t *why) {
@@ -128,7 +133,7 @@ err_t volume_history_check(const node_step_t *step, size_t index, const char *fi
     const char *folder = volume_step_folder(step, index);
     const char *mark = MARK_OF(arena, VOLUME_OLDER, folder);
     const restic_snapshot_t *unknown =
-        copy_history_find_unknown(load(arena, folder, files, all), ids_at_fetch(arena, folder, all),
+        copy_history_find_unknown(load(step, index, files, all), ids_at_fetch(arena, folder, all),
                                   all);
     if (!unknown || is_kept(volume, unknown)) {
         remove_mark(mark);
@@ -151,7 +156,7 @@ const char *volume_history_advance(const node_step_t *step, size_t index, const 
                                    restic_snapshots_t all) {
     arena_t *arena = step->arena;
     const char *folder = volume_step_folder(step, index);
-    copy_history_t history = load(arena, folder, files, all);
+    copy_history_t history = load(step, index, files, all);
     if (copy_history_find_unknown(history, NULL, all))
         history = copy_history_with(history, copy_history_last(all));
     history = copy_history_next(history, all, (uint32_t)rng_seed_from_kernel());
@@ -159,7 +164,9 @@ const char *volume_history_advance(const node_step_t *step, size_t index, const 
     remove_mark(MARK_OF(arena, VOLUME_FETCHED, folder));
     if (code) {
         why_t why;
-        (void)why_errno(&why, code, "a disk that is set back would not be noticed: set " ATTRIBUTE);
+        (void)why_errno(
+            &why, code,
+            "a disk that is set back would not be noticed: set " FOLDER_HISTORY_ATTRIBUTE);
         node_step_warn("%s", why.text);
         return NULL;
     }

@@ -20,8 +20,6 @@ const char *volume_history_advance(const node_step_t *step, size_t index, const 
 
 // Gives fetched files the history of the whole repository, whichever copy they are from.
 void volume_history_begin(arena_t *arena, const char *files, restic_snapshots_t all);
-// Returns true if a copy was made from these files, or they are from one.
-bool volume_history_exists(const char *files);
 // Afterwards the files continue the history of their place.
 void volume_history_forget(const char *files);
 // Call it before `fetched` becomes the folder of the first volume.

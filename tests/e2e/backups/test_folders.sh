@@ -43,8 +43,8 @@ on w1 mount -t tmpfs disk "$PHOTOS/disk"; on w1 sh -c "echo dog > $PHOTOS/disk/b
 said=$(backup)
 check_text "the pod that writes to the folder is frozen" "w1:$PHOTOS: copied, frozen for [1-9]" "$said"
 check_text "the claim is copied" "default/share: copied" "$said"
-check_text "the backup names a mount inside the folder" "WITHOUT the mount $PHOTOS/disk" "$said"
-check_text "so does the list" "incomplete +w1:$PHOTOS: the mount" "$(t m1 backup --list)"
+check_text "the backup names a mount inside the folder" "WITHOUT the link or mount $PHOTOS/disk" "$said"
+check_text "so does the list" "incomplete +w1:$PHOTOS: the link or mount" "$(t m1 backup --list)"
 check_text "and status" "add-folder w1:$PHOTOS/disk" "$(t m1 status)"
 check "that mount joins, too" t m1 volume add-folder "w1:$PHOTOS/disk"
 backup > /dev/null
@@ -69,9 +69,24 @@ check_text "which the node lists" "trash/$VOLUME +w1:$PHOTOS .*in the trash" "$(
 check "no work folder is left" test "$(ls -A "$WORK/srv")" = photos
 check_text "a folder whose disk is not mounted is not fetched" 'disk: FAILED' "$(t m1 restore --volumes)"
 check "it leaves the backups" t m1 volume remove-folder "w1:$PHOTOS/disk"
+rm -r "$PHOTOS"; mkdir "$PHOTOS"; echo anew > "$PHOTOS/a.jpg"
+check_text "a folder that is made anew is not copied" 'a later copy is not from this folder' "$(backup)"
+rm "$PHOTOS/a.jpg"; mkdir "$PHOTOS/disk"; on w1 mount -t tmpfs disk "$PHOTOS/disk"
+check_text "a mount does not count as its data" "FAILED.*contains the mount" "$(t m1 restore --volumes)"
+on w1 umount "$PHOTOS/disk"
+check_text "nor does an empty folder" "w1:$PHOTOS: restored on w1" "$(t m1 restore --volumes)"
 rm -r "$PHOTOS"
 check_text "a missing folder is fetched" "w1:$PHOTOS: restored on w1" "$(t m1 restore --volumes)"
 check "with its files" has "$PHOTOS/a.jpg" cat
+
+mkdir -p "$WORK/big/raw"; ln -s "$WORK/big/raw" "$PHOTOS/raw"
+workload raw "hostPath: {path: $PHOTOS/raw}"
+await 60 ctl exec deployment/raw -- true
+check_text "a backup names where a link leads a pod's mount" "WITHOUT the link or mount $WORK/big/raw" "$(backup)"
+check_text "so does status" "add-folder w1:$WORK/big/raw" "$(t m1 status)"
+t m1 volume add-folder "w1:$WORK/big" > /dev/null
+check "until a folder with it joins" prints_no_line 'big/raw' t m1 status
+stop raw
 
 # ---- a driver's claim comes back ----------------------------------------------------------------------------------
 echo damaged > "$WORK/export/files/a.txt"

@@ -46,6 +46,6 @@ ctl delete pod below --force > /dev/null 2>&1
 mkdir "$WORK/disk"; on new mount -t tmpfs disk "$WORK/disk"
 apply_text "{apiVersion: v1, kind: Pod, metadata: {name: disk}, spec: {nodeName: w1, volumes: [{name: d, hostPath: {path: $WORK/disk, type: Directory}}],
     containers: [{name: c, image: busybox, command: [sleep, '3600'], volumeMounts: [{name: d, mountPath: /d}]}]}}" > /dev/null
-check "and for an empty disk" until_true 90 eval "ctl get events | grep 'the disk at $WORK/disk has no data'"
+check "and for an empty disk" until_true 90 eval "ctl get events | grep '$WORK/disk has no data'"
 on new touch "$WORK/disk/cat.jpg"
 check "until that has a file" until_true 150 ctl exec disk -- test -e /d/cat.jpg

@@ -132,7 +132,7 @@ Test(backup_gaps, a_mount_inside_a_volume_is_a_gap_until_it_joins_or_opts_out)
 #define WITH_MOUNT "metadata.annotations[" LEFT_OUT_KEY "]=/srv/disk;" FOLDER "w1:/srv"
     cr_expect(strstr(find((backup_gaps_view_t){.volumes =
                                                    two_volumes(WITH_MOUNT, FOLDER "w2:/srv/disk")}),
-                     "w1:/srv: the mount /srv/disk; pv f --overwrite"));
+                     "w1:/srv: the link or mount /srv/disk; pv f --overwrite"));
     cr_expect_str_empty(
         find((backup_gaps_view_t){.volumes = two_volumes(WITH_MOUNT, FOLDER "w1:/srv/disk")}));
     cr_expect_str_empty(find((backup_gaps_view_t){

@@ -133,3 +133,18 @@ Test(backup_groups, a_claim_cannot_undo_the_opt_out_of_an_administrator)
                       "metadata.uid=a; metadata.annotations[" BACKUP_OPT_OUT_KEY "]=false");
     cr_expect_eq((const void *)backup_groups_next_choice(&view, &at), volumes[1]);
 }
+
+Test(backup_groups, a_claim_of_another_node_does_not_part_the_claims_of_a_pod)
+{
+#define USES(i, name) "spec.volumes[" #i "].volumeSource.persistentVolumeClaim.claimName=" name ";"
+    add_volume("a1", COPIED(3));
+    add_volume("a2", COPIED(1));
+    add_volume("a3", COPIED(2));
+    ((Core__PersistentVolume *)volumes[0])->spec->nodeaffinity = NULL;
+    pods[view.cluster.pods.len++] =
+        build(&arena, pod_kind.type,
+              USES(0, "a1") USES(1, "a2") USES(2, "a3") "metadata.namespace=a; spec.nodeName=m");
+    const Operations__OperationStatus *status = (void *)((operation_t *)view.op)->status;
+    cr_expect_eq(backup_groups_next(&view, status, (backup_scope_t){.file_wall_ms = START_MS}).len,
+                 2);
+}

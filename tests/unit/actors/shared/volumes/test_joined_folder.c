@@ -70,7 +70,9 @@ Test(joined_folder, the_master_with_the_most_images_is_copied_and_never_a_worker
 #define IMAGES "metadata.annotations[" HOST_DATA_IMAGES_KEY "]="
     const ProtobufCMessage *nodes[] = {
         build(&arena, node_kind.type, "metadata.name=w1;" IMAGES "a,b,c"),
-        build(&arena, node_kind.type, MASTER "metadata.name=empty"),
+        build(&arena, node_kind.type,
+              MASTER "metadata.name=back; status.nodeInfo.kubeletVersion=v1-troupe-0.4.0;" IMAGES
+                     "a,b,c"),
         build(&arena, node_kind.type, MASTER "metadata.name=m1;" IMAGES "a"),
         build(&arena, node_kind.type, MASTER "metadata.name=m2;" IMAGES "a,b"),
         build(&arena, node_kind.type,
