@@ -4,6 +4,9 @@
 #include "runtime/base/str_list.h"
 #include "runtime/format/duration.h"
 
+// This key marks a file that has another address now, or whose master is removed. Its numbers count
+// until all files have one.
+static const char HAS_LEFT[] = "hasLeft";
 static const char *const lasting_keys[] = {"keep",        "keepDaily",   "keepWeekly",
                                            "keepMonthly", "keepDeleted", "recipients"};
 
@@ -25,11 +28,30 @@ static const char *flag_of(const char *option) {
 }
 
 // ---- the set-up ---------------------------------------------------------------------------------
+// Returns the first file that still has the address, but not that of the master `except`.
+static const node_t *first_present(const node_t *files, const char *except) {
+    const node_t *file = files->first;
+    while (file && (node_get(file, HAS_LEFT) || streq(file->key, except))) file = file->next;
+    return file;
+}
+
 bool backup_adoption_is_source(const backup_set_up_t *present, const char *node, const char *url) {
     if (!present->env.location) return true;
     if (!present->adopted) return false;
     return streq(present->env.location, url) ||
-           (node_len(present->adopted) == 1 && node_get(present->adopted, node));
+           (node_get(present->adopted, node) && !first_present(present->adopted, node));
+}
+
+backup_set_up_t backup_adoption_leave(arena_t *arena, const backup_set_up_t *present,
+                                      const char *node) {
+    const node_t *own = node_get(present->adopted, node);
+    backup_set_up_t next = *present;
+    if (!own || node_get(own, HAS_LEFT)) return next;
+    node_t *files = node_dup(arena, present->adopted);
+    node_put(arena, (node_t *)node_get(files, node), HAS_LEFT, node_str(arena, "true"));
+    next.adopted = files;
+    next.number++;
+    return next;
 }
 
 // Options of a later release are left out.
@@ -109,7 +131,8 @@ backup_set_up_t backup_adoption_set_up(arena_t *arena, const backup_set_up_t *pr
     node_t *all = node_dup(arena, files->first);
     node_t *typed =
         is_same && present->typed ? node_dup(arena, present->typed) : node_new(arena, NODE_MAP);
-    if (!streq(files->first->key, node)) env = present->env;
+    node_remove(all, HAS_LEFT);
+    if (!streq(first_present(files, "")->key, node)) env = present->env;
     if (was && streq(json_of(arena, was), json_of(arena, own)) &&
         backup_env_has_same_secrets(&present->env, &env))
         return *present;

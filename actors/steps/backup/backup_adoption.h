@@ -12,8 +12,12 @@
 #include "actors/machine/backup/backup_set_up.h"
 
 // Returns true if this master's file, with the address `url`, may change the set-up. It may if
-// there is none, if it has the same address as an adopted one, or if no other file has made that.
+// there is none, if it has the same address as an adopted one, or if it is the last to leave that.
 bool backup_adoption_is_source(const backup_set_up_t *present, const char *node, const char *url);
+// For a file that is no source: returns the set-up that notes this. Its `number` is that of
+// `present` if nothing has changed.
+backup_set_up_t backup_adoption_leave(arena_t *arena, const backup_set_up_t *present,
+                                      const char *node);
 // Returns the set-up for these secrets and for the options that the master's files give. Its
 // `number` is that of `present` if nothing has changed.
 backup_set_up_t backup_adoption_set_up(arena_t *arena, const backup_set_up_t *present,

@@ -164,6 +164,17 @@ static err_t share(arena_t *arena, const store_ops_t *ops, client_t *client,
     return err ? err : shared_value_set(&v, BACKUP_SET_UP_VALUE, value, &late, why);
 }
 
+// Otherwise the secrets of a removed master would count for good.
+static err_t note_removed(arena_t *arena, client_t *client, backup_set_up_t *set_up, why_t *why) {
+    for (const node_t *file = set_up->adopted->first; file; file = file->next) {
+        void *node;
+        const err_t err = find_object(arena, client, &node_kind, "", file->key, &node, why);
+        if (err) return err;
+        if (!node) *set_up = backup_adoption_leave(arena, set_up, file->key);
+    }
+    return ERR_OK;
+}
+
 static err_t adopt(arena_t *arena, const store_ops_t *ops, client_t *client,
                    backup_set_up_t *set_up, why_t *why) {
     const backup_set_up_t present = *set_up;
@@ -173,17 +184,21 @@ static err_t adopt(arena_t *arena, const store_ops_t *ops, client_t *client,
     err_t err = backup_config_read_own(arena, &ops->vars, &own, why);
     if (err || !own.location_file) return err;
     const char *url = backup_env_address(arena, or_empty(own.location));
-    if (!backup_adoption_is_source(&present, ops->vars.node, url)) return ERR_OK;
-    if (!*url) {
+    if (node_len(present.adopted) > 1) err = note_removed(arena, client, set_up, why);
+    if (err) return err;
+    if (!backup_adoption_is_source(set_up, ops->vars.node, url)) {
+        *set_up = backup_adoption_leave(arena, set_up, ops->vars.node);
+    } else if (*url) {
+        err = read_secrets(arena, &ops->vars, url, &env, why);
+        if (err) return err;
+        *set_up = backup_adoption_set_up(arena, set_up, ops->vars.node, env, own.of_machine,
+                                         clock_wall_ms());
+    } else {
         *set_up = (backup_set_up_t){};
         if (!present.env.location) return ERR_OK;
         err = policy_sync_delete(arena, client, why);
         return err ? err : share(arena, ops, client, &present, value, why);
     }
-    err = read_secrets(arena, &ops->vars, url, &env, why);
-    if (err) return err;
-    *set_up = backup_adoption_set_up(arena, &present, ops->vars.node, env, own.of_machine,
-                                     clock_wall_ms());
     if (set_up->number == present.number) return ERR_OK;
     err = check_masters(arena, client, why);
     if (!err) err = backup_set_up_print(arena, set_up, &value, why);

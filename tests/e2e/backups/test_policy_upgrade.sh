@@ -57,3 +57,9 @@ check "and restores a claim" t m2 restore --only default/db --as again --yes
 check "its status names no object that it does not know" prints_no_line '[Pp]olicy|set aside' t m2 status
 BIN=$NEW; for h in m1 m2 m3; do restart $h; done
 check_text "the next upgrade finds the policy as it was" '^Europe/Berlin$' "$(policy '{.spec.timeZone}')"
+
+mkdir "$WORK/next"
+settings m1 "$WORK/next" 1; settings m2 "$WORK/next" 9
+for h in m1 m2; do t $h backup > /dev/null; done
+has_moved() { policy '{.metadata.annotations}' | grep -q "$WORK/next"; }
+check "the policy follows when all files name another folder" until_true 90 has_moved

@@ -96,3 +96,23 @@ Test(backup_adoption, of_several_files_the_values_count_that_lose_nothing)
     cr_expect_not(adopt("/nas", first));
     cr_expect_not(backup_adoption_is_source(&set_up, node, ""), "m2 still names the repository");
 }
+
+Test(backup_adoption, the_last_master_to_get_a_new_address_moves_the_set_up)
+{
+    (void)adopt("/nas", "{\"keep\":\"2\"}");
+    node = "m2";
+    (void)adopt("/nas", "{\"keep\":\"3\"}");
+    (void)next_patch();
+    set_up = backup_adoption_leave(&arena, &set_up, "m1");
+    cr_expect_eq(backup_adoption_leave(&arena, &set_up, "m1").number, set_up.number);
+    cr_expect_not(adopt("/nas", "{\"keep\":\"3\"}"));
+    cr_expect_str_eq(next_patch(), "{}", "the former repository keeps its numbers");
+    cr_expect_not(backup_adoption_is_source(&set_up, "m1", "/new"));
+    cr_expect(backup_adoption_is_source(&set_up, "m2", "/new"));
+    const backup_env_t rotated = {.location = "/nas", .password = "q"};
+    cr_expect_str_eq(
+        backup_adoption_set_up(&arena, &set_up, node, rotated, nullptr, 1).env.password, "q");
+    node = "m1";
+    cr_expect(adopt("/nas", "{\"keep\":\"2\"}"), "it can return");
+    cr_expect_not(backup_adoption_is_source(&set_up, "m2", "/new"));
+}
