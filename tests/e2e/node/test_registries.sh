@@ -135,7 +135,7 @@ id_of() { image list | awk -v name="$1" '$1 == name {print $2}'; }
 check_text "import reads a compressed archive from standard input" 'unpacked lab.test/piped:1$' "$(archive piped -J | image import -)"
 check_text "and the node has the image" '^lab.test/piped:1$' "$(on m1 ctr -a "$WORK/m1/run/containerd.sock" -n k8s.io images list -q)"
 tar -C "$WORK/saved" -cf "$WORK/one.tar" .
-check_text "import names all images of a Docker archive" '^saved .*\.tar unpacked lab.test/saved:1 unpacked lab.test/second:1$' "$(image import "$WORK/one.tar" | xargs)"
+check_text "import names all images of a Docker archive" '^saved .*\.tar unpacked lab.test/saved:1 unpacked lab.test/second:1 No other master gets a copy' "$(image import "$WORK/one.tar" | xargs)"
 before=$(id_of lab.test/second:1)
 sed -i 's/"second"/"third"/' "$WORK/saved/second.json"; sed -i 's|test/saved:|test/third:|' "$WORK/saved/manifest.json"
 tar -C "$WORK/saved" -cf "$WORK/one.tar" .
